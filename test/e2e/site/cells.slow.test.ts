@@ -61,6 +61,19 @@ it("in the browser kernel, a cell that runs again sees a global that has been sh
   expect(await run("grow(); window")).toBe("[ 1 ]");
 });
 
+it("in the browser kernel, an earlier function sees a later class, and the rewriting does not show", async () => {
+  const source = "function submit(call) { return new Request(call).of(); }";
+  await run(source);
+  await run("class Request {}");
+  expect(await run("`${submit}`")).toBe(`'${source}'`);
+  expect(await run("try { Request.of() } catch ({ message }) { message }")).toBe(
+    "'Request.of is not a function'",
+  );
+  expect(await run('Request.prototype.of = () => 1; [submit("put x"), eval("new Request()")]')).toBe(
+    "[ 1, Request {} ]",
+  );
+});
+
 it("the browser kernel runs assignments in code without semicolons", async () => {
   await run("let round = 0");
   expect(await run("const step = 2\nround = step\nround++\nround")).toBe("3");

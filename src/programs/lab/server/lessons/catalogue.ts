@@ -55,8 +55,7 @@ export class Catalogue {
   readonly folder: string;
   /** Repair warnings already printed, so that reopening a notebook does not repeat them. */
   readonly #reportedRepairs = new Set<string>();
-  /** Caches each file's metadata until the file changes, so that a large notebook does not slow down every page. */
-  readonly #listed = new Map<string, { readonly stamp: string; readonly lesson: ListedLesson }>();
+  /** Keeps each lesson until its file changes, so that a large notebook does not slow down every page. */
   readonly #parsed = cachedByFile(async (file) => this.#parse(file));
 
   constructor(folder: string) {
@@ -116,12 +115,9 @@ export class Catalogue {
   async #readOrExplain(slug: string): Promise<ListedLesson | BrokenLesson> {
     try {
       const stamp = await fileStamp(this.fileOf(slug));
-      const known = this.#listed.get(slug);
-      if (known?.stamp === stamp) return known.lesson;
       const { size } = await stat(this.fileOf(slug));
       if (size > maxListedBytes) return await this.#readTitleOnly(slug, size, stamp);
       const { notebook: _, ...lesson } = await this.#read(slug);
-      this.#listed.set(slug, { stamp, lesson });
       return lesson;
     } catch (error) {
       return { slug, problem: (error as Error).message };

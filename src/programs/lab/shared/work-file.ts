@@ -73,11 +73,11 @@ export function openWorkFile(local: Work, text: string, now: Date, name = unname
   const imported = new Map<string, string>();
   const problems: string[] = [];
   for (const [path, content] of Object.entries(filesInWorkFile(text, name))) {
-    const problem = whyUnusable(path, content);
+    const refusal = whyRefused(path, content);
+    const problem = refusal ?? whyInvalid(path, content as string);
     if (problem !== null) problems.push(problem);
     // The valid entries of a damaged file of levels are still imported.
-    if (problem === null || (path === levelsFile && typeof content === "string"))
-      imported.set(path, content as string);
+    if (problem === null || (path === levelsFile && refusal === null)) imported.set(path, content as string);
   }
   const all = [...mergeWork(local, imported, now, (problem) => problems.push(problem))];
   return {
@@ -89,21 +89,26 @@ export function openWorkFile(local: Work, text: string, now: Date, name = unname
 
 /** One message for each file that fails validation. */
 export const findDamaged = (work: Work): readonly string[] =>
-  [...work].map(([path, text]) => whyUnusable(path, text)).filter((problem) => problem !== null);
+  [...work]
+    .map(([path, text]) => whyRefused(path, text) ?? whyInvalid(path, text))
+    .filter((problem) => problem !== null);
 
-/** Returns what is wrong with a file, or null. Of the notebooks, only the lab's working copies are validated. */
-function whyUnusable(path: string, content: unknown): string | null {
+/** Returns what is wrong with a file's path, type or size, or null. */
+function whyRefused(path: string, content: unknown): string | null {
   // The path is untrusted and may contain terminal control characters.
   const name = path.replaceAll(/\p{Cc}/gu, "\uFFFD");
   if (!isWorkPath(path)) return `${name} is not a file that a work file may contain.`;
   if (typeof content !== "string") return `${name} does not contain a string.`;
   // Do not import a file that would be too large to read back.
-  const tooLarge = errorMessageOf(() => requireSize(name, new Blob([content]).size, limitOf(path)));
-  if (tooLarge !== null) return tooLarge;
+  return errorMessageOf(() => requireSize(name, new Blob([content]).size, limitOf(path)));
+}
+
+/** Returns what is wrong with a file's contents, or null. Of the notebooks, only the lab's working copies are validated. */
+function whyInvalid(path: string, content: string): string | null {
   if (path === progressName)
-    return parseProgress(content) === null ? `${name} is not a valid progress file.` : null;
+    return parseProgress(content) === null ? `${path} is not a valid progress file.` : null;
   if (path === historyFile)
-    return parseHistory(content) === null ? `${name} is not a valid review history.` : null;
+    return parseHistory(content) === null ? `${path} is not a valid review history.` : null;
   if (path === levelsFile) return parseLevels(content).problem;
   if (!path.startsWith("lessons/")) return null;
   const file = path.slice("lessons/".length);

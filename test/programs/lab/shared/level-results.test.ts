@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { fileLimits } from "../../../../src/notebook/files/index.ts";
 import { mergeLevels, nextLevel } from "../../../../src/programs/lab/shared/level-results.ts";
 import { parseLevels, serialiseLevels } from "../../../../src/programs/lab/shared/levels-file.ts";
 import { openWorkFile, workFile } from "../../../../src/programs/lab/shared/work-file.ts";
@@ -101,4 +102,11 @@ test("importing a work file never overwrites a file that was set aside", () => {
   const aside = (text: string) => new Map([["levels.json.unreadable", text]]);
   const { kept, written } = openWorkFile(aside("mine"), workFile(aside("theirs")), new Date(0));
   expect([...kept, ...written]).toEqual([["levels.json.unreadable-2", "theirs"]]);
+});
+
+test("importing a work file refuses levels that exceed the limit of their file", () => {
+  const padded = serialiseLevels({ 2: game("b", 5) }) + " ".repeat(fileLimits.text.bytes);
+  const { kept, written, problems } = imported(serialiseLevels({}), padded);
+  expect([...kept, ...written]).toEqual([]);
+  expect(problems).toEqual([expect.stringContaining("16 MB")]);
 });

@@ -58,7 +58,6 @@ export {
   nightsOnCall,
   oldEntryScene,
   onlyDadarHasPrepared,
-  onlyWitness,
   openFund,
   paidIn,
   pay,
@@ -82,7 +81,6 @@ export {
   retryAfterFixedDelay,
   retryWithDoublingDelay,
   saturate,
-  scatteredVotes,
   sendsLaterSlots,
   separate,
   shrinkingCluster,
@@ -111,6 +109,7 @@ export {
   type WardStep,
   withRandomDelays,
 } from "../course/scenarios/index.ts";
+export { Paxos, paxosRun } from "../course/listings/index.ts";
 export { committee } from "../protocols/core/index.ts";
 
 export * from "./compat/scenarios.ts";

@@ -35,6 +35,12 @@ export { type RaftBounds, raftModel } from "../protocols/raft/index.ts";
 export { type SingleDecreeBounds, singleDecreeModel } from "../protocols/single-decree/index.ts";
 
 // Used by the course
+export {
+  durablePaxosHarness,
+  fastPaxosHarness,
+  paxosHarness,
+  pbftHarness,
+} from "../course/listings/index.ts";
 export { verifyInStages } from "../course/verify/index.ts";
 export { shortLogModel } from "../protocols/multi-paxos/index.ts";
 export { duelModel, oneAcceptorModel, separateRoles } from "../protocols/single-decree/index.ts";

@@ -245,6 +245,7 @@ export {
   /** @internal */ type Journal,
   /** @internal */ type JournalRules,
   /** @internal */ lateCall,
+  /** @internal */ onlyWitness,
   /** @internal */ type LatencyBetween,
   /** @internal */ type LeaderCrashOptions,
   /** @internal */ type LeaderCrashSummary,
@@ -599,6 +600,7 @@ export {
   /** @internal */ strangerScene,
   /** @internal */ voteScene,
 } from "../../course/deprecated/scenarios/raft/scenes.ts";
+export { /** @internal */ scatteredVotes } from "../../course/deprecated/scenarios/paxos/scripted-runs.ts";
 export { /** @internal */ thriftCosts } from "../../course/deprecated/scenarios/multi-paxos/thrift.ts";
 export { /** @internal */ unsigned } from "../../course/deprecated/scenarios/byzantine/unsigned.ts";
 export {

@@ -71,5 +71,5 @@ export function replayCorrectly<V extends ProtocolTypes>(won: BoardRun<V>, corre
   const extra = all.filter((deed) => !shared.includes(deed));
   const difference =
     extra.length === 0 ? "does less" : (extra.length < all.length ? "also " : "") + formatList(extra);
-  return { run, tap: [wrong.action], caption: `${reaction} With the wrong line, it ${difference}.` };
+  return { run, tap: [wrong.action], caption: `${reaction} With the bug, it ${difference}.` };
 }

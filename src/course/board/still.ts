@@ -36,7 +36,8 @@ export function stillLevel(
   puzzle: Pick<Puzzle, "briefing" | "model" | "columns" | "ballots" | "bug">,
 ): { readonly title: string } {
   const { briefing, bug } = puzzle;
-  const lines = bug?.correctLine ? `- ${bug.correctLine}\n+ ${bug.wrongLine}` : bug?.wrongLine;
+  const change = bug?.wrongLine === undefined ? " (struck out)" : `\n+ ${bug.wrongLine}`;
+  const lines = bug?.correctLine ? `- ${bug.correctLine}${change}` : bug?.wrongLine;
   const diff = bug ? [`${bug.where}:\n${lines}`] : [];
   const url = `${labUrl}#level-${number}`;
   return withDisplay({ title }, () => ({

@@ -77,6 +77,7 @@ export type {
   PlayerCard,
   Fact,
   Debug,
+  Strike,
 } from "./playback/data.ts";
 export { diagramMime, type Diagram, tipStyle } from "./diagram.ts";
 export { describeChanges, describeResult } from "./space-time/changes.ts";
@@ -98,5 +99,6 @@ export {
 export { element } from "./space-time/svg.ts";
 export { playbackHtml } from "./playback/html.ts";
 export type { HistoryFault } from "./history/view.ts";
+export { type Listing, type Method, sheetAt, type StoredSheets } from "./playback/listing.ts";
 export { changesIn } from "./playback/changes.ts";
 export { voteSheet, type VoteSheetOptions } from "./sheet/index.ts";

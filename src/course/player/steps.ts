@@ -8,6 +8,7 @@ import {
 import { tell, type StepTaken, type Trace, type TraceEvent } from "../../engine/sim/index.ts";
 import { isNarratedStart, type NodeSnapshot } from "../figures/playback/cards.ts";
 import type { Move, Sent } from "../figures/playback/data.ts";
+import { pictureIn } from "../figures/playback/pictures.ts";
 import type { Milestone } from "../figures/space-time/view.ts";
 import { defaultLabels, kindOf, labelsFromPhrases, nameIn } from "../figures/words.ts";
 import { capitalise, formatCount, formatList } from "../../text/index.ts";
@@ -245,7 +246,11 @@ class StepBuilder<V extends ProtocolTypes> {
   #describeOwnAnswer(node: NodeId, effects: readonly TraceEvent<V>[]): string {
     const { names } = this.#run.trace;
     const answer = effects.find((event) => event.kind === "send");
-    if (answer === undefined || !effects.some(({ kind }) => kind === "persist")) return "";
+    if (answer === undefined) return "";
+    // Without a disk, only the sheet's lens can tell that an answer is binding.
+    const [meaning] = pictureIn(this.#options.phrases)?.sheet?.read(answer.message) ?? [];
+    const isBinding = meaning?.kind === "promise" || meaning?.kind === "vote";
+    if (!isBinding && !effects.some(({ kind }) => kind === "persist")) return "";
     const act = this.#options.phrases.act?.(answer.message, nameIn(names));
     return act === undefined ? "" : ` ${capitalise(names[node]!)} itself ${act}.`;
   }

@@ -249,7 +249,6 @@ export {
   lateCall,
   onlyWitness,
   twoReports,
-  scatteredVotes,
   unaskedVoter,
   type UnnamedEvening,
   unnamedEvening,

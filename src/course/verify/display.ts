@@ -3,6 +3,7 @@ import { ModelFault, StepFault, type Model, unlessInterrupted } from "../../engi
 import type { Phrasebook, ProtocolTypes } from "../../protocols/core/index.ts";
 import type { JudgedCalls } from "../../protocols/properties/index.ts";
 import { historyTimeline, spaceTimeHtml } from "../figures/index.ts";
+import type { Playback } from "../figures/playback/data.ts";
 import { verdictStyle } from "../figures/verdict-style.ts";
 import { escapeXml } from "../../text/index.ts";
 import type { Counterexample } from "./counterexample.ts";
@@ -58,8 +59,13 @@ function narrated<V extends ProtocolTypes>(model: Model<V>, phrases?: Partial<Ph
 /**
  * The result as HTML, with the diagram and narration of any counterexample.
  * @param more extra markup to append, such as typical runs.
+ * @param playback replaces the usual view of the counterexample.
  */
-export function resultHtml<V extends ProtocolTypes>(verdict: VerificationResult<V>, more = ""): string {
+export function resultHtml<V extends ProtocolTypes>(
+  verdict: VerificationResult<V>,
+  more = "",
+  playback?: Playback,
+): string {
   const { counterexample, outcome } = verdict;
   const warnings = warningsOf(verdict);
   const isDoubtful =
@@ -74,7 +80,8 @@ export function resultHtml<V extends ProtocolTypes>(verdict: VerificationResult<
     warnings.map((warning) => `<p class="warning">${escapeXml(warning)}</p>`).join("") +
       (counterexample === null
         ? ""
-        : historyHtml(counterexample) + drawnRun({ ...toDraw(counterexample), isShortest })) +
+        : historyHtml(counterexample) +
+          drawnRun({ ...toDraw(counterexample), isShortest, ...(playback && { playback }) })) +
       `<details><summary>What was checked</summary>${paragraphs.map((text) => `<p>${escapeXml(text)}</p>`).join("")}${sourceTable(verdict.report.sources)}</details>` +
       more,
   );

@@ -1,8 +1,9 @@
 // The check under a lesson's protocol: exhaustive searches at small bounds, and then random runs at larger ones.
 import type { Model } from "../../engine/check/index.ts";
-import { SettingError, type ProtocolTypes } from "../../protocols/core/index.ts";
+import { SettingError, type ProtocolTypes, type Script } from "../../protocols/core/index.ts";
 import { escapeXml, formatCount } from "../../text/index.ts";
 import { withDisplay } from "../figures/index.ts";
+import type { Playback } from "../figures/playback/data.ts";
 import { NotebookProgress, resultHtml, verdictHtml } from "./display.ts";
 import { evidenceLines, headline, resultText, statesOf, type VerificationResult } from "./result.ts";
 import { verify, walk } from "./verify.ts";
@@ -23,6 +24,13 @@ export interface StagedResult<V extends ProtocolTypes> {
   readonly verdict: "passed" | "violated" | "inconclusive";
   /** The result of each stage, up to the first violation. */
   readonly results: readonly VerificationResult<V>[];
+}
+
+interface StageOptions<V extends ProtocolTypes> {
+  readonly seed?: number;
+  readonly notChecked?: string;
+  /** Supplies the player's data for a counterexample in the stage with this index. @internal */
+  readonly draw?: (stage: number, script: Script<V>) => Playback;
 }
 
 /**
@@ -53,8 +61,9 @@ const isSkipped = <V extends ProtocolTypes>(
  */
 export async function verifyInStages<V extends ProtocolTypes>(
   stages: readonly Stage<V>[],
-  { seed = 1, notChecked }: { readonly seed?: number; readonly notChecked?: string } = {},
+  options: StageOptions<V> = {},
 ): Promise<StagedResult<V>> {
+  const { seed = 1 } = options;
   if (stages.length === 0) throw new SettingError("verifyInStages needs at least one stage.");
   for (const { name, runs = 1 } of stages)
     if (!Number.isSafeInteger(runs) || runs < 1)
@@ -70,7 +79,7 @@ export async function verifyInStages<V extends ProtocolTypes>(
     if (result.outcome.kind === "violated") break;
   }
   line.end();
-  return stagedResult(stages, results, seed, notChecked);
+  return stagedResult(stages, results, options);
 }
 
 async function checkStage<V extends ProtocolTypes>(
@@ -135,8 +144,7 @@ function findingOf<V extends ProtocolTypes>(
 function stagedResult<V extends ProtocolTypes>(
   stages: readonly Stage<V>[],
   results: readonly VerificationResult<V>[],
-  seed: number,
-  notChecked: string | undefined,
+  { seed = 1, notChecked, draw }: StageOptions<V>,
 ): StagedResult<V> {
   const last = results.at(-1)!;
   if (last.outcome.kind === "violated") {
@@ -144,8 +152,9 @@ function stagedResult<V extends ProtocolTypes>(
     const source = `Found with ${name}${runs === undefined ? "" : `, by random runs with seed ${seed}`}.`;
     // Safety must not depend on timing, so a remark that exact clocks rule this run out would only cast doubt on a real bug.
     const shown = { ...last, counterexample: { ...last.counterexample!, timing: "possible" as const } };
+    const playback = draw?.(results.length - 1, shown.counterexample.script);
     return withDisplay({ verdict: "violated", results }, () => ({
-      "text/html": resultHtml(shown, `<p>${escapeXml(source)}</p>`),
+      "text/html": resultHtml(shown, `<p>${escapeXml(source)}</p>`, playback),
       "text/plain": `${resultText(shown)}\n${source}`,
     }));
   }

@@ -1,6 +1,6 @@
 /** A protocol as a class with one handler for each kind of message. Each step runs on a new instance, so `step` stays pure. */
 import { isRecord } from "../../text/index.ts";
-import { compareData, copyOf, formatValue } from "./data/index.ts";
+import { compareData, copyOf, formatValue, sameData } from "./data/index.ts";
 import type { NodeId } from "./nodes.ts";
 import type { FieldsOf, Handlers, ProcessTypes, StateOf, TimerOf } from "./process-types.ts";
 import type { Context, Effect, Input, Protocol, ProtocolTypes, TimerSpan } from "./protocol.ts";
@@ -140,7 +140,9 @@ export function protocolOf<P extends object>(
         ...(input.kind === "start" && (input.persisted as Fields | null)),
       });
       handle(name, node, input, context.self);
-      return { state: stateOf(node), effects };
+      const next = stateOf(node);
+      // The player and the monitors recognise an ignored input by the identity of the state.
+      return { state: sameData(next, state) ? state : next, effects };
     },
   };
   return protocol as unknown as Protocol<ProcessTypes<P>>;

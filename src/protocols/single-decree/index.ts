@@ -43,4 +43,5 @@ export {
   separateRoles,
   type SeparateRoles,
 } from "./model.ts";
+export { singleDecreePicture } from "./picture.ts";
 export { singleDecreeSheet } from "./sheet.ts";

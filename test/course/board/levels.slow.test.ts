@@ -113,7 +113,7 @@ describe.each(levels)("level $number", async ({ number, lesson, par, load }) => 
 
   test("replayCorrectly ends by explaining how the correct protocol's step differs", () => {
     const { run, caption } = replayCorrectly(play(model, solutions[number]!).run, bug!.correctModel);
-    const [correct, wrong] = caption.split(" With the wrong line, it ");
+    const [correct, wrong] = caption.split(" With the bug, it ");
     expect(run.broken).toBeNull();
     expect(wrong).toBeDefined();
     expect(correct).not.toContain(wrong);

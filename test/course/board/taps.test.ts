@@ -31,7 +31,7 @@ test("the caption includes what a node sends to itself", () => {
 
 test("on the correct code, the win in level 4 ends at the accept rule", () => {
   expect(replayCorrectly(play(model, solutions[4]!).run, bug!.correctModel).caption).toBe(
-    "Kurla ignores the message: ‘1:0 is below my promise, 1:1.’ With the wrong line, it accepts “drains” at ballot 1:0.",
+    "Kurla ignores the message: ‘1:0 is below my promise, 1:1.’ With the bug, it accepts “drains” at ballot 1:0.",
   );
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { allStyles, chamberFigure, spaceTime, voteSheet } from "../../../src/course/figures/index.ts";
-import { scatteredVotes } from "../../../src/course/scenarios/paxos/scripted-runs.ts";
+import { scatteredVotes } from "../../../src/course/deprecated/scenarios/paxos/scripted-runs.ts";
 
 const { trace } = scatteredVotes();
 

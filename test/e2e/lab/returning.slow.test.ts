@@ -61,12 +61,12 @@ describeInBrowser("a learner in the real course", { timeout: 180_000 }, () => {
   });
 
   test("breaks a long listing, and gets the verdict without leaving the line", async () => {
-    await open("/lessons/03b-model-checker#cell:paxos-code");
+    await open("/lessons/02-single-decree#cell:listing");
     await page.locator("[data-drawn=true]").waitFor();
-    await replaceIn("paxos-code", "Math.floor(acceptors.length / 2) + 1", "1");
-    await lesson.cell("paxos-verify-run").getByRole("button", { name: "Run with your code" }).waitFor();
-    await lesson.cell("paxos-code").evaluate((cell) => cell.scrollIntoView({ block: "center" }));
-    const bar = lesson.cell("paxos-code").locator(".run-and-check");
+    await replaceIn("listing", "Math.floor(this.n / 2) + 1", "1");
+    await lesson.cell("listing-check").getByRole("button", { name: "Run with your code" }).waitFor();
+    await lesson.cell("listing").evaluate((cell) => cell.scrollIntoView({ block: "center" }));
+    const bar = lesson.cell("listing").locator(".run-and-check");
     await expect
       .poll(async () => bar.evaluate((element) => Math.round(element.getBoundingClientRect().bottom)))
       .toBe(768);

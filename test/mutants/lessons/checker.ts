@@ -41,7 +41,9 @@ export class LessonChecker {
   async check(code: string, options: Options = {}): Promise<Finding> {
     const { lesson, protocol, check } = this.#listing;
     const imports = importsOf(lesson, [...protocol, ...check], (from, name) =>
-      name === "verifyInStages" ? workerUrl.href : pathToFileURL(sourceOf(from)).href,
+      name === "verifyInStages" || name.endsWith("Harness")
+        ? workerUrl.href
+        : pathToFileURL(sourceOf(from)).href,
     ).replace(/^import \{ show as show .*/m, "");
     const file = join(this.#folder, `variant-${this.#count++}.mts`);
     writeFileSync(file, [imports, "const show = () => {};", code, codeOf(lesson, check)].join("\n"));

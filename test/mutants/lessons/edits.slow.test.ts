@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import { findDependencies } from "../../../src/programs/lab/shared/needed-cells.ts";
 import { inTurn } from "../../turns.ts";
@@ -7,18 +8,20 @@ import { listings } from "./listings/index.ts";
 
 /** The best-known mistakes. The campaign tries all edits. */
 const classics: Record<string, string[]> = {
-  "03b-model-checker": [
+  "02-single-decree": [
     "the last report wins",
     "a quorum is always two",
-    "an acceptor skips the write when it accepts the same value again",
+    "the votes of an old ballot are kept",
   ],
+  "03-failures": ["an acceptor skips the write when it accepts the same value again"],
   "05b-multi-paxos-in-code": [
     "nothing is persisted",
     "the lowest report wins",
     "only a client's latest command counts as a duplicate",
   ],
-  "08-fast-paxos": ["a late any reopens its round", "rounds are sorted as strings"],
-  "09-byzantine": ["any pre-prepare is accepted", "the lowest view wins"],
+  "08-fast-paxos": ["votes of all rounds count", "rounds are compared as strings"],
+  "09-byzantine": ["the lowest view wins"],
+  "09-byzantine, view change": ["the lowest view wins"],
   "09b-hotstuff": [
     "a replica votes twice in a view",
     "the first certificate commits",
@@ -42,11 +45,11 @@ const classics: Record<string, string[]> = {
   ],
 };
 
-describe.each(listings)("the check of $lesson", (listing) => {
+describe.each(listings)("the check of $name", (listing) => {
   const checker = new LessonChecker(listing);
   afterAll(() => checker.close());
 
-  test.each(inTurn(classics[listing.lesson]!))(
+  test.each(inTurn(classics[listing.name]!))(
     "finds and explains a violation if %s",
     async (name) => {
       expect(await checker.check(edited(checker.code, listing.unsafe[name]!))).toMatchObject({
@@ -82,9 +85,11 @@ describe.each(listings)("the check of $lesson", (listing) => {
   test("still matches the campaign's edits, and the lesson warns of its survivors", () => {
     for (const edit of Object.values(listing.unsafe))
       expect(edited(checker.code, edit)).not.toBe(checker.code);
-    const prose = cellsOf(listing.lesson)
-      .map(({ text }) => text)
-      .join("\n");
+    // A harness gives its warnings in the check's output.
+    const prose = readFileSync(
+      new URL(`../../../notebooks/${listing.lesson}.ipynb`, import.meta.url),
+      "utf8",
+    );
     expect(Object.keys(listing.surviving).filter((warning) => !prose.includes(warning))).toEqual([]);
   });
 });

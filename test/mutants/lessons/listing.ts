@@ -8,11 +8,13 @@ export type Edit = readonly string[];
 
 export interface Listing {
   readonly lesson: string;
+  /** Tells the listings of one lesson apart. Default: the lesson. */
+  readonly name?: string;
   /** The cells with the protocol, which are mutated. */
   readonly protocol: readonly string[];
   /** The declarations in those cells that hold no rule, such as the length of a timeout. */
   readonly except?: readonly string[];
-  /** The cell that calls `verifyInStages`, after any others that it needs. */
+  /** The cell that calls `verifyInStages` or a harness, after any others that it needs. */
   readonly check: readonly string[];
   /** Edits that must end in a counterexample. */
   readonly unsafe: Readonly<Record<string, Edit>>;
@@ -59,7 +61,7 @@ export function importsOf(
   const cells = cellsOf(lesson).filter(({ isCode }) => isCode);
   const code = codeOf(lesson, ids);
   const words = new Set(code.match(/\w+/g));
-  for (const [, declared] of code.matchAll(/^(?:const|function|type) (\w+)/gm)) words.delete(declared!);
+  for (const [, declared] of code.matchAll(/^(?:const|function|type|class) (\w+)/gm)) words.delete(declared!);
   const lines = new Map<string, string>();
   for (const { text } of cells.slice(0, cells.findLastIndex(({ id }) => ids.includes(id)) + 1))
     for (const { moduleRequest, entries } of importsIn(text))

@@ -7,7 +7,7 @@ import { listings } from "./listings/index.ts";
 
 const seeds = seedsInTurn(10, { every: 5 });
 
-describe.each(listings)("the check of $lesson", { timeout: 3_600_000 }, (listing) => {
+describe.each(listings)("the check of $name", { timeout: 3_600_000 }, (listing) => {
   const checker = new LessonChecker(listing);
   afterAll(() => checker.close());
 
@@ -49,7 +49,7 @@ describe.each(listings)("the check of $lesson", { timeout: 3_600_000 }, (listing
     expect(misjudged).toEqual([]);
     const row = [mutants.length, mutants.length - listed.length, harmless.length, surviving.length];
     expect(readFileSync(new URL("README.md", import.meta.url), "utf8")).toContain(
-      `| ${listing.lesson} | ${row.join(" | ")} |`,
+      `| ${listing.name} | ${row.join(" | ")} |`,
     );
   });
 });

@@ -1,5 +1,6 @@
-// Runs the modules that checker.ts writes. They import `verifyInStages` from here, which supplies the seed and keeps the result.
+// Runs the modules that checker.ts writes. They import `verifyInStages` or a harness from here, which supplies the seed and keeps the result.
 import { parentPort } from "node:worker_threads";
+import * as listings from "../../../src/course/listings/index.ts";
 import { headline, verifyInStages as original, type Stage } from "../../../src/course/verify/index.ts";
 import { ModelFault } from "../../../src/engine/check/index.ts";
 import type { ProtocolTypes } from "../../../src/protocols/core/index.ts";
@@ -21,6 +22,14 @@ export const verifyInStages: typeof original = async (all) => {
   }
   return check(stages, seed);
 };
+
+const checking = ({ subject }: listings.Harness): Pick<listings.Harness, "check"> => ({
+  check: async (Class) => verifyInStages(subject.stages(Class)),
+});
+export const paxosHarness = checking(listings.paxosHarness);
+export const durablePaxosHarness = checking(listings.durablePaxosHarness);
+export const fastPaxosHarness = checking(listings.fastPaxosHarness);
+export const pbftHarness = checking(listings.pbftHarness);
 
 async function check<V extends ProtocolTypes>(stages: readonly Stage<V>[], seed: number) {
   const result = await original(stages, { seed });

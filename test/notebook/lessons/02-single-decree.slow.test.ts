@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { decides } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
 import { editedTo, knobAt } from "./support/settings.ts";
+import { expectEditsInTurn } from "./support/suggested-edits.ts";
 
 const { read, rerun, textOf, correctChoice } = await runLesson("02-single-decree", {
   "by-hand-witness": decides("Andheri"),
@@ -94,6 +95,24 @@ test("the roles from the exercises decide on the drains after the cloudburst", a
     ownRolesRun.decisions.map(({ decision }) => decision.value),
   );
   expect(new Set(decided)).toEqual(new Set(["drains"]));
+});
+
+test("an acceptor that keeps its highest vote is safe without line I", async () => {
+  const solution = /```ts\n(.*)\n```/.exec(textOf("without-line-i"))![1]!;
+  const replace = " I: this.promised = ballot;\n J: this.accepted = { ballot, value };";
+  await expectEditsInTurn("02-single-decree", {
+    suggestedIn: "without-line-i",
+    shownBy: "listing-check",
+    edits: [
+      {
+        cell: "listing",
+        replace,
+        by: solution,
+        describedAs: solution,
+        shows: /No violation found in Paxos\./,
+      },
+    ],
+  });
 });
 
 test("wherever the cloudburst comes, the title says whether the drains had been chosen or learned", async () => {

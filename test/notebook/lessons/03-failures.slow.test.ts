@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { decides, safe } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
 import { editedTo } from "./support/settings.ts";
+import { expectEditsInTurn } from "./support/suggested-edits.ts";
 
 const { read, rerun, textOf, correctChoice } = await runLesson("03-failures", {
   "proposer-restart-you": decides("Bandra"),
@@ -82,6 +83,25 @@ test("in the riddle, Kurla is the only acceptor that votes for both values", asy
   const both = drains!.filter((node) => pumps!.includes(node));
   expect(both).toHaveLength(1);
   expect(textOf("riddle-after")).toMention(both[0]);
+});
+
+test("a promise that is sent before it is saved lets two values be chosen", async () => {
+  const [save, send] = [
+    " Q: this.save();",
+    '    this.send(from, "promise", { ballot, accepted: this.accepted });',
+  ];
+  const edit = { cell: "listing", replace: `${save}\n${send}`, by: `${send}\n${save}` };
+  await expectEditsInTurn("03-failures", {
+    suggestedIn: "reply-first",
+    shownBy: "listing-check",
+    edits: [
+      {
+        ...edit,
+        describedAs: "move line Q below the `send`",
+        shows: /Violated: at most one value is chosen/,
+      },
+    ],
+  });
 });
 
 test("on a faster and a slower network too, only the forgetful acceptor fails, and least after the longest outage", async () => {

@@ -3,7 +3,6 @@ import { expect, test } from "vitest";
 import { safeAnd } from "./support/goals.ts";
 import { roundTo } from "./support/mention.ts";
 import { runLesson } from "./support/run-lesson.ts";
-import { expectEditsInTurn, outputsAfterEdits } from "./support/suggested-edits.ts";
 
 const { read, rerun, textOf, correctChoice } = await runLesson("03b-model-checker", {
   "doubled-you": safeAnd("Kurla", "proposes"),
@@ -110,74 +109,6 @@ test("promisesAreKept remembers the highest promise when a lower one follows", a
     ),
   );
   expect(remembered.promised[0]).toEqual({ round: 2, node: 1 });
-});
-
-test("in the listing, the later proposer adopts the drains, and every node decides", async () => {
-  const decided = await read(({ rivals }) =>
-    rivals.decisions.map(({ node, decision }) => `${node} ${decision.value}`),
-  );
-  expect(decided.toSorted()).toEqual(["0 drains", "1 drains", "2 drains"]);
-});
-
-test.each([1, 2, 3, 4, 5, 8])("one request makes all %i nodes of the listing decide", async (size) => {
-  const deciders = await read(
-    ({ simulate, paxosAmong, nodes, at }, _, count) =>
-      simulate({
-        protocol: paxosAmong(nodes(count)),
-        nodes: count,
-        seed: 1,
-        schedule: [at(0, { kind: "request", node: 0, request: { value: "drains" } })],
-      }).decisions.length,
-    size,
-  );
-  expect(deciders).toBe(size);
-});
-
-test("the listing passes its check", async () => {
-  expect(await read(({ verified }) => verified.verdict)).toBe("passed");
-});
-
-test("the pumps win if Andheri starts after 5 ms", async () => {
-  const [output] = await outputsAfterEdits("03b-model-checker", {
-    suggestedIn: "paxos-simulate-after",
-    shownBy: "paxos-simulate-run",
-    edits: [
-      {
-        cell: "paxos-simulate-run",
-        replace: "milliseconds(25)",
-        by: "milliseconds(5)",
-        describedAs: "from 25 ms to 5 ms",
-      },
-    ],
-  });
-  expect(output!.match(/decides pumps$/gm)!.length).toBeGreaterThanOrEqual(3);
-  expect(output).not.toContain("decides drains");
-  expect(textOf("paxos-simulate-after")).toMentionInOrder(25, 5);
-});
-
-test("each edit that the lesson suggests violates agreement, and the second only among five nodes", async () => {
-  const rows = [...textOf("paxos-edits").matchAll(/change `([^`]+)` to `([^`]+)`/g)];
-  expect(rows).toHaveLength(2);
-  const amongThree = /^(?![^]*(?:Dadar|Colaba))(?:[^]*\n)?Violated: agreement/;
-  const amongFive = /^(?=[^]*(?:Dadar|Colaba))(?:[^]*\n)?Violated: agreement/;
-  await expectEditsInTurn("03b-model-checker", {
-    suggestedIn: "paxos-edits",
-    shownBy: "paxos-verify-run",
-    edits: rows.map(([, replace, by], nth) => ({
-      cell: ["paxos-phase-1", "paxos-code"][nth]!,
-      replace: replace!,
-      by: by!,
-      shows: [amongThree, amongFive][nth]!,
-    })),
-  });
-});
-
-test("startBallot outbids the ballot that its own node has promised", async () => {
-  const round = await read(
-    ({ startBallot, paxos }) =>
-      startBallot({ ...paxos.initial(0), promised: { round: 605, node: 2 } }, 0).state.lastTried!.round,
-  );
-  expect(round).toBe(606);
 });
 
 test("no bug shows with one ballot, and each does with the bound that the lesson names", async () => {

@@ -1,10 +1,5 @@
-import type * as FastPaxos from "paxoslab/protocols/fast-paxos";
 import { leastFast } from "paxoslab/protocols/fast-paxos";
 import { expect, test } from "vitest";
-import { isPass } from "../../../src/course/judge/index.ts";
-import { loadExercise } from "../../../src/course/judge/catalogue.ts";
-import { judgedText } from "../../course/judge/from-text.ts";
-import { written } from "./lessons.ts";
 import { decides, safe } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
 import { knobAt } from "./support/settings.ts";
@@ -37,18 +32,12 @@ test("a classic round takes three message delays, a fast one two, and a collisio
 });
 
 test("the same three reports leave two candidates under majorities, and one if a value needs four votes", async () => {
-  const candidates = await read(({ mayBeChosen, uncheckedSizes, nodes }) => {
-    const reports = [
-      { vrnd: 1, vval: "drains", nodes: [0, 1] },
-      { vrnd: 1, vval: "pumps", nodes: [2] },
-    ];
-    return [3, 4].map((fast) =>
-      reports
-        .filter((vote) =>
-          mayBeChosen(vote, reports, uncheckedSizes(nodes(5), { phase1: 3, classic: 3, fast })),
-        )
-        .map(({ vval }) => vval),
-    );
+  const candidates = await read(({ uncheckedSizes, nodes }) => {
+    const voters = Object.entries({ drains: [0, 1], pumps: [2] });
+    return [3, 4].map((fast) => {
+      const quorums = uncheckedSizes(nodes(5), { phase1: 3, classic: 3, fast });
+      return voters.flatMap(([value, heard]) => (quorums.isFastQuorum([...heard, 3, 4]) ? value : []));
+    });
   });
   expect(candidates).toEqual([["drains", "pumps"], ["drains"]]);
   expect(correctChoice("ask-split-reports")).toBe("Neither, because each may already be chosen.");
@@ -68,21 +57,18 @@ test("a fast quorum is three quarters of the acceptors, rounded up", () => {
 });
 
 test("a lone vote in a fast round fails O4, but may hide a value chosen in a classic round", async () => {
-  const found = await read(({ pick, mayBeChosen, fastPaxosQuorums, nodes }) => {
+  const found = await read(({ FastPaxos, fastPaxosQuorums, nodes }) => {
+    const coordinator = new FastPaxos({ n: 5 } as never);
+    const vote = { ballot: { round: 3, node: 5 }, value: "drains" };
+    coordinator.reports = new Map([vote, null, null].entries());
     const quorums = fastPaxosQuorums(nodes(5));
-    const vote = { vrnd: 3, vval: "drains", nodes: [0] };
-    const reports = [vote, { vrnd: 0, vval: null, nodes: [1, 2] }];
-    return {
-      satisfiesO4: mayBeChosen(vote, reports, quorums),
-      isClassicQuorum: quorums.isClassicQuorum([0, 3, 4]),
-      picked: pick(reports, quorums),
-    };
+    return [
+      quorums.isFastQuorum([0, 3, 4]),
+      quorums.isClassicQuorum([0, 3, 4]),
+      coordinator.valueToPropose(),
+    ];
   });
-  expect(found).toEqual({
-    satisfiesO4: false,
-    isClassicQuorum: true,
-    picked: { kind: "value", value: "drains" },
-  });
+  expect(found).toEqual([false, true, "drains"]);
   expect(correctChoice("ask-lone-vote")).toBe(
     "No, because the drains may have been chosen in an earlier, classic round.",
   );
@@ -135,51 +121,12 @@ test("uncoordinated recovery settles a collision after three delays", async () =
   expect(textOf("uncoordinated")).toMentionInOrder(delays, 4);
 });
 
-test("the value-selection rule on the page passes the judge of fast-recovery", async () => {
-  const { cells } = written.find(({ slug }) => slug === "08-fast-paxos")!.notebook;
-  const rule = cells.find(({ id }) => id === "pick-rule")!.source.replace(/^import .*/, "");
-  const verdict = await judgedText(
-    await loadExercise("fast-recovery"),
-    `${rule}\nexport { mayBeChosen, pick };`,
-  );
-  expect(isPass(verdict)).toBe(true);
-});
-
-test("with listed quorums, the value that must be picked can have fewer votes", async () => {
-  const picked = await read(async ({ pick }, { load }) => {
-    const { fastExplicit } = await load<typeof FastPaxos>("paxoslab/protocols/fast-paxos");
-    const fast = [
-      [0, 1],
-      [0, 2, 3],
-    ];
-    const reports = [
-      { vrnd: 1, vval: "drains", nodes: [0] },
-      { vrnd: 1, vval: "pumps", nodes: [2, 3] },
-    ];
-    return pick(reports, fastExplicit({ acceptors: [0, 1, 2, 3], phase1: fast, classic: fast, fast }));
-  });
-  expect(picked).toEqual({ kind: "value", value: "drains" });
-});
-
-test("each suggested edit lets two values be chosen", async () => {
+test("a Mayor who counts only the votes that he has seen lets two values be chosen", async () => {
   await expectEditsInTurn("08-fast-paxos", {
-    suggestedIn: "break-after",
-    shownBy: "check-handlers",
-    edits: [
-      {
-        cell: "acceptor-handlers",
-        replace: "if (vrnd === rnd) return unchanged(state);",
-        by: "",
-        describedAs: "delete the line marked `at most one vote per round`",
-      },
-      { cell: "pick-rule", replace: "[...vote.nodes, ...silent]", by: "vote.nodes" },
-      { cell: "pick-rule", replace: "votes.length === 1", by: "false", describedAs: "delete case 2" },
-    ].map((edit) => ({ shows: /Violated: at most one value is chosen/, ...edit })),
+    suggestedIn: "seen-votes-only",
+    shownBy: "listing-check",
+    edits: [{ cell: "listing", replace: "+ silent", by: "", shows: /Violated: at most one value is chosen/ }],
   });
-});
-
-test("the handlers on the page pass their check", async () => {
-  expect(await read(({ asWritten }) => asWritten.verdict)).toBe("passed");
 });
 
 test("a client waits for two delays in a fast round, and for three in a classic one", async () => {

@@ -95,25 +95,7 @@ test("the listed rules pass the check, and each suggested edit fails it as descr
     suggestedIn: "pbft-edits",
     shownBy: "pbft-attacks",
     edits: [
-      {
-        cell: "pbft-prepare",
-        replace: "quorum - 1",
-        by: "2",
-        shows: /Violated: one prepared request per view.*Found with five replicas/s,
-      },
-      {
-        cell: "pbft-commit",
-        replace: ">= quorum",
-        by: ">= quorum - 1",
-        describedAs: "one commit fewer",
-        shows: inTwoViews,
-      },
-      {
-        cell: "pbft-rules",
-        replace: "library.isJustified(newView, verifier)",
-        by: "true",
-        shows: inTwoViews,
-      },
+      { cell: "pbft-rules", replace: "sameData(sent, due) && ", by: "", shows: inTwoViews },
       {
         cell: "pbft-rules",
         replace: "b.view - a.view",

@@ -31,7 +31,7 @@ export const anyReportedValue = (): Puzzle => ({
   }),
   bug: {
     where: "After a collision, the coordinator picks",
-    correctLine: "votes.find((vote) => mayBeChosen(vote, reports, quorums))",
+    correctLine: "votes.find((vote) => count(vote) + silent >= this.fastQuorum)",
     wrongLine: "votes[0]",
     correctModel: modelOf({}),
   },

@@ -1,14 +1,10 @@
-// Single-decree Paxos. The diffs quote the listing of lesson 02, and the models make the same change to the shared roles.
-import {
-  acceptorRole,
-  proposerRole,
-  singleDecreeModel,
-  type Roles,
-  type SingleDecree,
-} from "../../../protocols/single-decree/index.ts";
-import { afterOpening, withEffects, type OpeningMove, type Puzzle } from "./puzzle.ts";
-
-type V = SingleDecree<string>;
+// Single-decree Paxos. Each level is the listing of lesson 02 or 03 with one line struck out.
+import type { Model } from "../../../engine/check/index.ts";
+import { milliseconds, unchanged, type Effect, type Protocol } from "../../../protocols/core/index.ts";
+import { singleDecreeModel } from "../../../protocols/single-decree/index.ts";
+import { paxosProtocol, type ListedPaxos } from "../../listings/paxos-protocol.ts";
+import { DurablePaxos, Paxos, withoutLine } from "../../listings/program.ts";
+import { afterOpening, type OpeningMove, type Puzzle } from "./puzzle.ts";
 
 interface Setting {
   readonly proposers?: number;
@@ -17,17 +13,48 @@ interface Setting {
   readonly opening?: readonly OpeningMove[];
 }
 
-/** As in the lesson, an acceptor refuses by staying silent. */
-function modelOf(setting: Setting, roles?: Partial<Roles<string>>): Puzzle["model"] {
+type V = Omit<ListedPaxos, "timer"> & { readonly timer: "retry" };
+
+const learner = 3;
+
+/**
+ * Adds what the moves of saved games rely on: a proposer has a retry timer and counts only an acceptor's first promise, and the
+ * votes go to a separate learner, so that they need no taps.
+ */
+function onBoard(protocol: Protocol<ListedPaxos>): Protocol<V> {
+  const timer = {
+    kind: "set-timer",
+    timer: "retry",
+    after: { min: milliseconds(100), max: milliseconds(100) },
+  } as const;
+  const redirected = (effect: Effect<ListedPaxos>): Effect<V> =>
+    effect.kind === "send" && effect.message.kind === "accepted" ? { ...effect, to: learner } : effect;
+  return {
+    ...protocol,
+    step(before, given, context) {
+      const isRepeat =
+        given.kind === "message" &&
+        given.message.kind === "promise" &&
+        before.reports.some(([node]) => node === given.from);
+      if (isRepeat) return unchanged(before);
+      const input =
+        given.kind === "timer"
+          ? ({ kind: "request", request: { kind: "propose", value: before.wanted } } as const)
+          : given;
+      const { state, effects } = protocol.step(before, input, context);
+      return { state, effects: [...effects.map(redirected), ...(input.kind === "request" ? [timer] : [])] };
+    },
+  };
+}
+
+function modelOf(Program: typeof Paxos, setting: Setting): Puzzle["model"] {
   const { proposers = 2, ballots = 2, crashes = 0, opening } = setting;
-  const model = singleDecreeModel({ nodes: 3, proposers, ballots, clerk: true }, roles);
+  const model = singleDecreeModel({ nodes: 3, proposers, ballots, clerk: true }) as unknown as Model<V>;
   const values = ["drains", "pumps", "roads"].slice(0, proposers);
   return afterOpening<V>(
     {
       ...model,
-      protocol: withEffects(model.protocol, (effect) =>
-        effect.kind === "send" && effect.message.kind === "nack" ? [] : [effect],
-      ),
+      protocol: onBoard(paxosProtocol(Program, 3)),
       nodes: ["Bandra", "Kurla", "Andheri", "the learner"],
       requests: values.map((value, node) => ({ node, request: { kind: "propose", value } })),
       properties: model.properties!.filter(({ name }) => name === "at most one value is chosen"),
@@ -35,6 +62,20 @@ function modelOf(setting: Setting, roles?: Partial<Roles<string>>): Puzzle["mode
     },
     opening,
   );
+}
+
+/** @param where what the line is for. */
+function struck(
+  letter: string,
+  where: string,
+  line: string,
+  setting: Setting,
+): Pick<Puzzle, "model" | "bug"> {
+  const Program = setting.crashes ? DurablePaxos : Paxos;
+  return {
+    model: modelOf(withoutLine(Program, letter), setting),
+    bug: { where, correctLine: `${letter}: ${line}`, correctModel: modelOf(Program, setting) },
+  };
 }
 
 const [bandra, kurla, andheri] = [0, 1, 2];
@@ -49,9 +90,6 @@ export function ignoredReports(): Puzzle {
       [bandra, "prepare", [bandra, kurla]],
     ],
   };
-  const correct = proposerRole<string>();
-  const onPromise: typeof correct.onPromise = (state, from, promise, context) =>
-    correct.onPromise(state, from, { ...promise, accepted: null }, context);
   return {
     goal,
     briefing:
@@ -61,20 +99,16 @@ export function ignoredReports(): Puzzle {
       "Get the drains accepted before Kurla prepares its higher ballot, because a node that has promised that ballot refuses Bandra’s.",
     explanation:
       "At least one promise told Kurla about the drains, but Kurla proposed its own value anyway. Intersecting quorums help only if the proposer adopts the value that they report.",
-    model: modelOf(setting, { proposer: { ...correct, onPromise } }),
-    bug: {
-      where: "A proposer should adopt the highest earlier vote that it hears of",
-      correctLine: "const value = highest?.value ?? state.wanted;",
-      wrongLine: "const value = state.wanted;",
-      correctModel: modelOf(setting),
-    },
+    ...struck(
+      "G",
+      "A proposer should adopt the highest earlier vote that it hears of",
+      "if (highest) return highest.value;",
+      setting,
+    ),
   };
 }
 
 export function brokenPromise(): Puzzle {
-  const correct = acceptorRole<string>();
-  const onAccept: typeof correct.onAccept = (state, ...input) =>
-    correct.onAccept({ ...state, promised: null }, ...input);
   return {
     goal,
     briefing:
@@ -83,23 +117,12 @@ export function brokenPromise(): Puzzle {
     nudge: "Kurla adopts any vote that it hears of, so it has to finish phase 1 before its quorum has voted.",
     explanation:
       "Kurla’s quorum reported no votes, which was true at the time. The purpose of a promise is to keep such a report true for all lower ballots.",
-    model: modelOf({}, { acceptor: { ...correct, onAccept } }),
-    bug: {
-      where: "An acceptor receives accept",
-      correctLine: "const breaksPromise = hasPromisedAbove(state, ballot);",
-      wrongLine: "const breaksPromise = false;",
-      correctModel: modelOf({}),
-    },
+    ...struck("H", "An acceptor receives accept", "if (isAbove(this.promised, ballot)) return;", {}),
   };
 }
 
 export function forgottenPromise(): Puzzle {
   const setting: Setting = { crashes: 1 };
-  const correct = acceptorRole<string>();
-  const onPrepare: typeof correct.onPrepare = (...input) => {
-    const { state, effects } = correct.onPrepare(...input);
-    return { state, effects: effects.filter(({ kind }) => kind !== "persist") };
-  };
   return {
     goal,
     briefing:
@@ -109,23 +132,12 @@ export function forgottenPromise(): Puzzle {
       "Let both proposers finish phase 1, with Kurla’s prepare reaching only two nodes. One forgotten promise then gives Bandra a majority.",
     explanation:
       "Kurla relied on a promise that the acceptor no longer remembered. A promise must reach stable storage before it is sent.",
-    model: modelOf(setting, { acceptor: { ...correct, onPrepare } }),
-    bug: {
-      where: "An acceptor makes a promise",
-      correctLine: "effects: [persist(next), send(from, promise)]",
-      wrongLine: "effects: [send(from, promise)]",
-      correctModel: modelOf(setting),
-    },
+    ...struck("Q", "An acceptor makes a promise", "this.save();", setting),
   };
 }
 
 export function oldPromises(): Puzzle {
   const setting: Setting = { ballots: 3 };
-  const correct = proposerRole<string>();
-  const onPromise: typeof correct.onPromise = (state, from, promise, context) => {
-    const { ballot } = state.phase.kind === "idle" ? promise : state.phase;
-    return correct.onPromise(state, from, { ...promise, ballot }, context);
-  };
   return {
     goal,
     briefing:
@@ -135,13 +147,7 @@ export function oldPromises(): Puzzle {
       "A promise for 1:0 neither reports nor prevents a vote at 1:1, so it tells the proposer of 2:0 nothing about that ballot. A reply counts only for the ballot that it names.",
     columns: 7,
     ballots: [...oneEach, ballotOf(bandra, 2)],
-    model: modelOf(setting, { proposer: { ...correct, onPromise } }),
-    bug: {
-      where: "A proposer ignores a promise if",
-      correctLine: 'state.phase !== "preparing" || !isCurrent(state, ballot)',
-      wrongLine: 'state.phase !== "preparing"',
-      correctModel: modelOf(setting),
-    },
+    ...struck("D", "A proposer receives a promise", "if (!sameBallot(ballot, this.ballot)) return;", setting),
   };
 }
 
@@ -151,17 +157,6 @@ export function voteWithoutPromise(): Puzzle {
     [node, "prepare", [node, andheri]],
   ]);
   const setting: Setting = { proposers: 3, ballots: 3, opening };
-  const correct = acceptorRole<string>();
-  const onAccept: typeof correct.onAccept = (before, ...input) => {
-    const step = correct.onAccept(before, ...input);
-    const state = { ...step.state, promised: before.promised };
-    return {
-      state,
-      effects: step.effects.map((effect) =>
-        effect.kind === "persist" ? { ...effect, value: state } : effect,
-      ),
-    };
-  };
   return {
     goal,
     briefing:
@@ -171,12 +166,6 @@ export function voteWithoutPromise(): Puzzle {
       "An acceptor remembers only its latest vote. Which one could still vote at 1:0 after voting at 1:1?",
     explanation:
       "A late request overwrote Bandra’s vote with one at a lower ballot, so Andheri’s quorum did not report the pumps. Raising the promise ensures that an acceptor’s latest vote is also its highest.",
-    model: modelOf(setting, { acceptor: { ...correct, onAccept } }),
-    bug: {
-      where: "An acceptor records its vote",
-      correctLine: "{ ...state, promised: ballot, accepted: { ballot, value } }",
-      wrongLine: "{ ...state, accepted: { ballot, value } }",
-      correctModel: modelOf(setting),
-    },
+    ...struck("I", "An acceptor records its vote", "this.promised = ballot;", setting),
   };
 }

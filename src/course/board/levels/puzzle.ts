@@ -31,7 +31,8 @@ export interface Puzzle {
     readonly where: string;
     /** Absent if the learner supplies it after a win. */
     readonly correctLine?: string;
-    readonly wrongLine: string;
+    /** Absent if the correct line is simply struck out. */
+    readonly wrongLine?: string;
     readonly correctModel: Model<ProtocolTypes>;
   };
 }

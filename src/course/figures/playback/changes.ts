@@ -33,6 +33,8 @@ export function changesIn(
   { lanes, cards, beginning }: Playback,
   moves: readonly Move[],
 ): readonly (string | null)[] {
+  // A run on a vote sheet has no cards.
+  if (cards.length === 0) return [];
   const current = [...beginning];
   return moves.map(({ lane, cards: updates = [] }) => {
     const before = [...current];

@@ -1,4 +1,5 @@
 import type { Face, Glyph } from "../../../protocols/core/index.ts";
+import type { Listing } from "./listing.ts";
 import type { StoredTree, TreeChange } from "./trees.ts";
 
 /**
@@ -55,6 +56,19 @@ export interface Playback {
   readonly note?: string;
   /** Marks a run to debug, in which every move has `details`. */
   readonly debug?: Debug;
+  /** The code that the nodes run, if it is to be shown beside them. @internal */
+  readonly listing?: Listing;
+  /** The run without each lettered line of the listing. This run is one of them. @internal */
+  readonly strikes?: readonly Strike[];
+}
+
+/** A lettered line of a listing, and the run without it. */
+export interface Strike {
+  readonly letter: string;
+  readonly method: string;
+  readonly text: string;
+  /** It has no steps if no attack was found. */
+  readonly attack: Playback;
 }
 
 export interface Debug {

@@ -1,6 +1,9 @@
 import type { Move, Playback } from "./data.ts";
 import { changesIn } from "./changes.ts";
+import { sheetAt } from "./listing.ts";
 import { installedText } from "../mime.ts";
+import { drawSheet } from "../sheet/draw.ts";
+import { describeSheet } from "../sheet/words.ts";
 import { imageHtml } from "../still/image.ts";
 import { drawStillRun } from "../still/run.ts";
 import { stillStageHtml, stillStageRoom } from "../still/stage.ts";
@@ -38,6 +41,14 @@ function stillHtml(playback: Playback): string {
 
 /** A still picture has no controls, so a run that is there to be stepped through shows all of its steps in the diagram. */
 function pictureHtml(playback: Playback, moves: readonly Move[]): string {
+  const sheets = playback.listing?.sheets;
+  if (sheets !== undefined) {
+    const sheet = sheetAt(sheets, moves.length);
+    const alt = describeSheet(sheet).join(" ");
+    const look = { title: "The votes", alt, width: stillStageRoom.width, values: playback.values };
+    return imageHtml(drawSheet(sheet, look), alt);
+  }
+  if (playback.lanes.length === 0) return "";
   if (!playback.isFog || opensOnDiagram(playback, moves))
     return imageHtml(
       drawStillRun(playback, moves),

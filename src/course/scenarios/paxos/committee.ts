@@ -5,6 +5,7 @@ import {
   withNode,
   type Ballot,
   type NodeSet,
+  type ProtocolTypes,
   type QuorumSystem,
   type Time,
 } from "../../../protocols/core/index.ts";
@@ -14,6 +15,7 @@ import {
   singleDecreeSafety,
   voteIn,
   type Configuration,
+  type Message,
   type SingleDecree,
 } from "../../../protocols/single-decree/index.ts";
 import { simulate, type Run, type Scheduled, type Setup, type Trace } from "../../../engine/sim/index.ts";
@@ -59,8 +61,8 @@ export interface Choice {
 }
 
 /** The values chosen in a run, each with the moment it was first chosen. More than one violates agreement. */
-export function chosenIn(
-  trace: Trace<SingleDecree<string>>,
+export function chosenIn<V extends ProtocolTypes & { readonly message: Message<string> }>(
+  trace: Trace<V>,
   quorums: QuorumSystem = majority(nodes(trace.names.length)),
 ): readonly Choice[] {
   const voters = new Map<string, NodeSet>();

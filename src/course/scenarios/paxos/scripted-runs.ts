@@ -33,7 +33,7 @@ const defaultCast: EveningCast = { wards: ["Bandra", "Kurla", "Andheri"], plans:
 /** A scripted three-node run (an "evening") whose outcome hinges on a single reply. */
 export type Evening = (roles?: Partial<Roles<string>>, cast?: EveningCast) => Run<V>;
 
-interface RunScript {
+export interface RunScript {
   readonly schedule: readonly Scheduled<V>[];
   readonly learners: readonly NodeId[];
   readonly messageFaults?: readonly MessageFault<V>[];
@@ -41,7 +41,7 @@ interface RunScript {
 
 const quorums = majority(nodes(3));
 
-const scriptedRun =
+export const scriptedRun =
   (story: (cast: EveningCast) => RunScript): Evening =>
   (roles = {}, cast = defaultCast) => {
     const { learners, ...setup } = story(cast);
@@ -127,16 +127,6 @@ export const twoReports = scriptedRun(({ plans, wards }) => ({
     propose(middle, plans[1], milliseconds(25)),
     reconnect(`${wards[first]} alone`, milliseconds(70)),
   ],
-}));
-
-/** Each node in turn starts a ballot and is partitioned when only it has accepted. Bandra then retries. */
-export const scatteredVotes = scriptedRun(({ plans }) => ({
-  learners: [first, middle],
-  schedule: nodes(3).flatMap((ward) => [
-    propose(ward, plans[ward === first ? 0 : 1], milliseconds(35 * ward)),
-    separate(`cut ${ward}`, [[ward], nodes(3).filter((node) => node !== ward)], milliseconds(35 * ward + 21)),
-    ...(ward === last ? [] : [reconnect(`cut ${ward}`, milliseconds(35 * ward + 56))]),
-  ]),
 }));
 
 /**

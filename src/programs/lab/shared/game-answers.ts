@@ -61,12 +61,33 @@ export function gameCodec({ situations, letters }: Playback): GameCodec {
 
 const hash = (data: unknown): number => murmurhash.v3(JSON.stringify(data));
 
+/** The games whose runs have changed although their questions have not: the new id, and for each question the new rank of each choice. */
+const successors: Readonly<Record<string, readonly [id: string, ranks: readonly (readonly number[])[]]>> = {
+  // The acceptor's game of lesson 02, before it ran the lesson's listing.
+  "v2-3608989501": [
+    "v2-563465899",
+    [
+      [2, 0, 1],
+      [0, 1],
+    ],
+  ],
+};
+
+/** Converts the answers of an earlier format, or to an earlier version of a game. */
+export function migrateGameAnswers(stored: GameAnswers, outputs: readonly Output[]): GameAnswers {
+  const answers = { ...fromFormat1(stored, outputs) };
+  for (const [former, [id, ranks]] of Object.entries(successors))
+    if (answers[former] !== undefined)
+      answers[id] ??= answers[former].flatMap((rank, question) => ranks[question]?.[rank] ?? []);
+  return answers;
+}
+
 /**
  * Converts the answers of format 1, which were indexes of moves under a hash of the whole playback, text included.
  *
  * @param outputs those that were saved with the answers, and therefore have the wording of that time.
  */
-export function migrateGameAnswers(answers: GameAnswers, outputs: readonly Output[]): GameAnswers {
+function fromFormat1(answers: GameAnswers, outputs: readonly Output[]): GameAnswers {
   if (!Object.keys(answers).some((id) => id.startsWith("game-"))) return answers;
   const migrated = { ...answers };
   for (const [, json = ""] of outputs.flatMap((output) => [...htmlOf(output).matchAll(embeddedPlayback)])) {

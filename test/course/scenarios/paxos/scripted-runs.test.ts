@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { scatteredVotes } from "../../../../src/course/deprecated/scenarios/paxos/scripted-runs.ts";
 import { compareBallots, type Ballot } from "../../../../src/protocols/core/index.ts";
 import { playbackOf } from "../../../../src/course/player/player.ts";
 import {
@@ -13,7 +14,6 @@ import {
   proposerWith,
   refusedProposer,
   restartedProposer,
-  scatteredVotes,
   strangeEvening,
   twoReports,
   unaskedVoter,

@@ -2,44 +2,22 @@ import type { Listing } from "../listing.ts";
 
 export const listing: Listing = {
   lesson: "08-fast-paxos",
-  protocol: ["pick-rule", "acceptor-update", "acceptor-classic", "acceptor-handlers"],
-  except: [],
-  check: ["check-handlers"],
+  protocol: ["listing"],
+  check: ["listing-check"],
   unsafe: {
-    "an empty value is no candidate": ["candidate !== undefined", "candidate?.vval"],
-    "an empty value counts as no vote": ["if (vrnd === rnd)", "if (state.acceptor.vval && vrnd === rnd)"],
-    "rounds are sorted as strings": [
-      "Math.max(...reports.map((report) => report.vrnd))",
-      "reports.map((report) => report.vrnd).sort().at(-1)",
+    "an empty value is no candidate": ["if (candidate)", "if (candidate?.value)"],
+    "an empty value counts as no vote": ["if (this.accepted !== null)", "if (this.accepted?.value)"],
+    "rounds are compared as strings": [
+      "isAbove(other.ballot, vote.ballot)",
+      "`${other.ballot.round}` > `${vote.ballot.round}`",
     ],
-    "case 2 is missing": ["votes.length === 1", "false"],
-    "the lowest round wins": ["Math.max", "Math.min"],
-    "votes of all rounds count": ["report.vrnd === k", "report.vrnd > 0"],
-    "a late any reopens its round": ["round < rnd", '(round < rnd && ask.kind !== "any")'],
-    "a late 2a is accepted": ["round < rnd", '(round < rnd && ask.kind === "any")'],
-    "a vote needs no any": ["anyIn !== rnd", "false"],
-    "a 1a lowers the promise": ["round <= rnd", "round === rnd"],
-    "a vote does not raise the promise": ["{ rnd: round, vrnd: round", "{ vrnd: round"],
-    "the write follows the messages": [
-      '{ kind: "persist", value }, ...messages',
-      '...messages, { kind: "persist", value }',
-    ],
-    "the promise is not persisted": ["rnd: acceptor.rnd,", "rnd: acceptor.vrnd,"],
+    "the lowest round wins": ["isAbove(other.ballot, vote.ballot)", "isAbove(vote.ballot, other.ballot)"],
+    "votes of all rounds count": ["!reported.some((other) => isAbove(other.ballot, vote.ballot))", "true"],
+    "a fast quorum is a majority": ["Math.ceil((3 * this.n) / 4)", "this.quorum"],
+    "a fast quorum is rounded down": ["Math.ceil((3", "Math.floor((3"],
+    "votes for different values add up": ["sameData(other, vote)", "sameData(other.ballot, vote.ballot)"],
+    "votes in different rounds add up": ["sameData(other, vote)", "other.value === vote.value"],
   },
-  missedSeeds: { "rounds are sorted as strings": [3] },
-  harmless: {
-    "Without any votes, case 2 returns the value null, which the coordinator also treats as a free choice.": [
-      "pick: k === 0 → false",
-      "pick: 0 → (-1)",
-    ],
-    "At most one value can satisfy observation O4.": [
-      "pick: votes.find((vote) => mayBeChosen(vote, reports, quorums)) → votes.findLast((vote) => mayBeChosen(vote, reports, quorums))",
-    ],
-    "The acceptor repeats a promise that it has already made.": ["on1a: round <= rnd → round < rnd"],
-    "Only a coordinator reads crnd, and these acceptors never coordinate.": [
-      "update: 0 → 1",
-      "update: 0 → (-1)",
-    ],
-  },
+  harmless: {},
   surviving: {},
 };

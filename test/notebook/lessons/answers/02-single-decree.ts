@@ -7,7 +7,7 @@ export const cells: readonly EditableCell[] = [
   {
     id: "value-to-propose",
     judgedBy: ["value-to-propose-check"],
-    replace: "return own; // ← fix me: the report with the highest ballot counts",
+    replace: "return own; // ← fix me",
     judgedFunction: "valueToPropose",
     praise: /valueToPropose: correct/,
     untouched: /The reported value may already be chosen/,

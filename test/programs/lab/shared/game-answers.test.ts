@@ -3,8 +3,11 @@ import type { Playback } from "../../../../src/course/figures/index.ts";
 import { player } from "../../../../src/course/player/index.ts";
 import { lateCall } from "../../../../src/course/scenarios/index.ts";
 import { kurlaAmongTwo } from "../../../../src/course/deprecated/scenarios/paxos/seats.ts";
+import type { CodeCell } from "../../../../src/notebook/ipynb/index.ts";
+import { gameType } from "../../../../src/notebook/ipynb/lesson.ts";
 import { answersIn, choicesFrom, walkThrough } from "../../../../src/programs/lab/client/player/walk.ts";
-import { gameCodec } from "../../../../src/programs/lab/shared/game-answers.ts";
+import { gameCodec, migrateGameAnswers } from "../../../../src/programs/lab/shared/game-answers.ts";
+import { written } from "../../../notebook/lessons/lessons.ts";
 
 /** The game of two questions from lesson 02, with a prefix before its goal and each of its choices. */
 function gameWith(prefix: string, questions = 2): Playback {
@@ -50,4 +53,22 @@ describe("gameCodec", () => {
     expect(gameCodec(original).fromStored([7, 0])).toEqual([]);
     expect(gameCodec(original).fromStored([-1])).toEqual([]);
   });
+});
+
+it("the answers to lesson 02's game, as they were stored before it ran the listing, are the same choices today", () => {
+  const { cells } = written.find(({ slug }) => slug === "02-single-decree")!.notebook;
+  const [output] = (cells.find(({ id }) => id === "by-hand-witness") as CodeCell).outputs;
+  const game = JSON.parse((output as { data: Record<string, string> }).data[gameType]!) as Playback;
+  const { id, fromStored } = gameCodec(game);
+  const choicesFor = (stored: number[]) => {
+    const answers = fromStored(migrateGameAnswers({ "v2-3608989501": stored }, [])[id]!);
+    const choices = choicesFrom(game, answers);
+    return answersIn(game, walkThrough(game, choices), choices).map(({ chosen }) => chosen.choice);
+  };
+  expect([[0], [1], [2, 0], [2, 1]].map(choicesFor)).toEqual([
+    ["Stay out until ballot 1:0 has ended"],
+    ["Promise, and start 1:2 with no vote"],
+    ["Promise, and report my vote at 1:0", "Vote again: this is a different ballot"],
+    ["Promise, and report my vote at 1:0", "Ignore it: my vote must not count twice"],
+  ]);
 });

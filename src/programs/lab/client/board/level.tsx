@@ -172,6 +172,7 @@ function Success({ puzzle, headline, praise, next, tryCorrectCode, onRepair, nee
 
 function Briefing({ briefing, bug, ownLine }: Puzzle & { readonly ownLine: string | undefined }) {
   const correctLine = bug?.correctLine ?? ownLine;
+  const label = bug?.wrongLine === undefined ? "deleted" : bug.correctLine ? "correct" : "yours";
   return (
     <>
       <p>{briefing}</p>
@@ -180,12 +181,14 @@ function Briefing({ briefing, bug, ownLine }: Puzzle & { readonly ownLine: strin
           <span class="soft">{bug.where}:</span>
           {correctLine && (
             <del>
-              <small>{bug.correctLine ? "correct" : "yours"}</small> <code>{correctLine}</code>
+              <small>{label}</small> <code>{correctLine}</code>
             </del>
           )}
-          <ins>
-            <small>bug</small> <code>{bug.wrongLine}</code>
-          </ins>
+          {bug.wrongLine && (
+            <ins>
+              <small>bug</small> <code>{bug.wrongLine}</code>
+            </ins>
+          )}
         </p>
       )}
     </>

@@ -12,6 +12,7 @@ import {
 } from "../../../../course/figures/sheet/index.ts";
 import { describeItem } from "../../../../course/figures/stage/index.ts";
 import type { ProtocolTypes } from "../../../../protocols/core/index.ts";
+import { Marks, SheetSvg } from "../player/sheet-svg.tsx";
 import { moveFocus } from "../stage/focus.ts";
 import { boxOf } from "../stage/stage.tsx";
 
@@ -60,14 +61,7 @@ export function SheetView({ sheet, targets, values, room, onTap }: SheetViewProp
           <Table sheet={sheet} cell={cell} />
         </div>
       </div>
-      <ul class="marks" aria-hidden="true">
-        {legendOf(scene, true).map(({ sample, words }) => (
-          <li key={words}>
-            <SheetSvg width={36} height={20} svg={`<g transform="translate(-2 10)">${sample}</g>`} />
-            {words}
-          </li>
-        ))}
-      </ul>
+      <Marks legend={legendOf(scene, true)} />
     </div>
   );
 }
@@ -122,23 +116,4 @@ const Target = ({ item, style, onTap }: TargetProps) => (
   <button type="button" class="item" style={style} title={describeItem(item)} onClick={() => onTap(item)}>
     <span class="spoken">{describeItem(item)}</span>
   </button>
-);
-
-/** @param svg a drawing from `course/figures`, in which all text is escaped. */
-export const SheetSvg = ({
-  width,
-  height,
-  svg,
-}: {
-  readonly width: number;
-  readonly height: number;
-  readonly svg: string;
-}) => (
-  <svg
-    class="paxoslab-st"
-    {...{ width, height }}
-    viewBox={`0 0 ${width} ${height}`}
-    aria-hidden="true"
-    dangerouslySetInnerHTML={{ __html: svg }}
-  />
 );

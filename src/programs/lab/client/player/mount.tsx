@@ -1,7 +1,10 @@
 import { render } from "preact";
-import type { Playback } from "../../../../course/figures/index.ts";
+import { style as figureStyle, type Playback } from "../../../../course/figures/index.ts";
+import { sheetStyle } from "../../../../course/figures/sheet/index.ts";
 import { Player, type PlayerProps } from "./player.tsx";
 import inspectorCss from "./inspector.css?inline";
+import listingCss from "./listing.css?inline";
+import { Strikes } from "./strikes.tsx";
 import { playerStyle } from "./style.ts";
 
 /** Renders the player in a shadow root, which isolates it from the styles of the surrounding page. */
@@ -9,14 +12,15 @@ export function mountPlayer(host: HTMLElement, props: PlayerProps): void {
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
   if (root.childNodes.length === 0) {
     const style = document.createElement("style");
-    style.textContent = playerStyle + inspectorCss;
+    style.textContent = playerStyle + inspectorCss + figureStyle + sheetStyle + listingCss;
     root.append(style, document.createElement("div"));
   }
   const container = root.lastElementChild!;
   // Unmount first, so that a different run does not inherit the position.
   if (shown.get(host) !== props.playback) render(null, container);
   shown.set(host, props.playback);
-  render(<Player {...props} />, container);
+  const { strikes } = props.playback;
+  render(strikes ? <Strikes {...props.playback} strikes={strikes} /> : <Player {...props} />, container);
 }
 
 /** Focuses the player and advances it by one step, as the right arrow key would. */

@@ -1,4 +1,4 @@
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import type { Move, Playback } from "../../../../course/figures/index.ts";
 import { opensOnDiagram } from "../../../../course/figures/stage/index.ts";
 import { formatDuration } from "../../../../protocols/core/index.ts";
@@ -6,6 +6,7 @@ import { useListeners } from "../ui/hooks.ts";
 import { BackToFirstRun, Bar, FullScreenButton, GameButtons, useKeyboard } from "./controls.tsx";
 import { Diagram } from "./diagram.tsx";
 import { Inspector, Jumps } from "./inspector.tsx";
+import { ListingView } from "./listing.tsx";
 import { Coloured, Events, Outcome, Question, RefusalText, SpotTheBug } from "./panels.tsx";
 import { usePosition, type GameMemory, type Position } from "./position.ts";
 import { RunStage } from "./run-stage.tsx";
@@ -21,19 +22,23 @@ export interface PlayerProps {
   /** Unfolds the list of steps, because the page is about this run alone. */
   readonly isUnfolded?: boolean;
   readonly memory?: GameMemory | undefined;
+  /** The step from which the run plays at once. */
+  readonly playsFrom?: number | undefined;
 }
 
 /**
  * Steps through a run message by message. While a question is open, everything that is drawn or announced comes from
  * the local view of the learner's node.
  */
-export function Player({ playback: whole, onStep, isTold = false, isUnfolded = false, memory }: PlayerProps) {
+export function Player(props: PlayerProps) {
+  const { playback: whole, onStep, isTold = false, isUnfolded = false, memory, playsFrom } = props;
   const position = usePosition(whole, memory);
   const { playback, moves, step } = position;
   const { text, onKeyDown, onClickCapture } = useKeyboard(position);
   const move = moves[step - 1] ?? null;
   useEffect(() => onStep?.(move, step), [move, step]);
-  const { debug } = playback;
+  useLayoutEffect(() => (playsFrom === undefined ? undefined : position.play(playsFrom, playsFrom)), []);
+  const { debug, listing } = playback;
   const [wantsDiagram, setWantsDiagram] = useState<boolean | null>(null);
   // Paper cannot be stepped through, so it gets a whole run as a diagram.
   useListeners(
@@ -42,7 +47,8 @@ export function Player({ playback: whole, onStep, isTold = false, isUnfolded = f
     },
     [playback],
   );
-  const isDiagram = debug !== undefined || (wantsDiagram ?? opensOnDiagram(playback, moves));
+  const isDiagram = debug !== undefined || (!listing && (wantsDiagram ?? opensOnDiagram(playback, moves)));
+  const hasRun = !listing || moves.length > 0;
   return (
     <section
       class={playback.isFog ? "player fog" : debug ? "player debug" : "player"}
@@ -56,26 +62,28 @@ export function Player({ playback: whole, onStep, isTold = false, isUnfolded = f
         </header>
       )}
       {isDiagram && <Diagram {...position} />}
-      {!debug && <RunStage {...position} hasOnlyCards={isDiagram} />}
+      {listing && hasRun && <ListingView {...position} listing={listing} />}
+      {!debug && !listing && <RunStage {...position} hasOnlyCards={isDiagram} />}
       {debug && (
         <Bar {...position}>
           <FullScreenButton />
         </Bar>
       )}
-      <div class="turn" ref={text} tabIndex={-1}>
+      <div class="turn" ref={text} tabIndex={-1} hidden={!hasRun}>
         {debug && <Jumps {...position} debug={debug} />}
         <Narration {...position} />
         <Prompt {...position} />
         <GameButtons {...position} />
         <BackToFirstRun {...position} />
       </div>
-      {debug ? (
-        <Inspector {...position} debug={debug} />
-      ) : (
+      {debug && <Inspector {...position} debug={debug} />}
+      {!debug && hasRun && (
         <Bar {...position}>
-          <button type="button" class="switch" onClick={() => setWantsDiagram(!isDiagram)}>
-            {isDiagram ? "Stage" : "Diagram"}
-          </button>
+          {!listing && (
+            <button type="button" class="switch" onClick={() => setWantsDiagram(!isDiagram)}>
+              {isDiagram ? "Stage" : "Diagram"}
+            </button>
+          )}
         </Bar>
       )}
       {playback.note !== undefined && <p class="note">{playback.note}</p>}
@@ -139,9 +147,8 @@ function Prompt({ playback, moves, step, here, isExplored, tried, choose }: Posi
  * screen reader announces it at once, but it stays invisible until the run has ended.
  */
 function Narration(position: Position) {
-  const { whole, playback, walk, moves, step, answers, reveal, isPlaying } = position;
+  const { whole, playback, walk, moves, step, answers, reveal, isPlaying, isReplay } = position;
   const { values } = playback;
-  const isReplay = isPlaying && answers.length > 0;
   const isAtEnd = step === moves.length || isReplay;
   const ending = isAtEnd && walk.end.ending?.text !== playback.title ? walk.end.ending : undefined;
   const isAnswered = isAtEnd && answers.length > 0;
@@ -181,6 +188,9 @@ function StepText({ playback, moves, step, answered = -1 }: Position) {
       {ago > 0 && <span class="soft"> {formatDuration(ago)} ago.</span>}
       {(isUnseen || (step <= answered && move.loss !== undefined)) && (
         <span class="unseen"> You could not see {isUnseen ? "this" : "the loss"}.</span>
+      )}
+      {step === playback.listing?.turn && (
+        <strong class="warning"> Line {playback.listing.struck} would have changed this step.</strong>
       )}
       {move.milestone !== undefined && <strong class="milestone"> ★ {move.milestone}</strong>}
       {move.isTooLate && (

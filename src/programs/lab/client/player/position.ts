@@ -38,7 +38,8 @@ export function usePosition(whole: Playback, memory: GameMemory | undefined) {
   const answered = isExplored ? undefined : Math.max(-1, ...choices.keys());
   const { reveal } = full.end;
   const start = playback.isFog || restored.size > 0 ? moves.length : openingStep(whole, full);
-  const clock = useClock(start, moves.length, [reveal?.step, answered], !isExplored && choices.size > 0);
+  const isGame = !isExplored && choices.size > 0;
+  const clock = useClock(start, moves.length, [reveal?.step, answered], isGame);
   const here = playback.isFog ? full.end : situationAt(playback, walk, clock.step);
   /** The grade of each choice that the learner has tried. */
   const tried = useRef(new Map<Move, Grade>());
@@ -69,7 +70,16 @@ export function usePosition(whole: Playback, memory: GameMemory | undefined) {
   };
   const go = (to: number): void => clock.stopAt(Math.max(0, Math.min(moves.length, to)));
   const answers = isExplored ? [] : answersIn(whole, full, choices);
-  const game = { choices, answered, answers, reveal, isRestored: choices === restored, tried: tried.current };
+  const isReplay = isGame && clock.isPlaying;
+  const game = {
+    choices,
+    answered,
+    answers,
+    reveal,
+    isReplay,
+    isRestored: choices === restored,
+    tried: tried.current,
+  };
   return { whole, playback, walk, moves, here, isExplored, ...game, ...clock, go, decide, choose };
 }
 

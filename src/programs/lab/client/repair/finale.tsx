@@ -13,7 +13,7 @@ import { openingLevel, rounds, type Table } from "../../../../course/repair/inde
 import { formatList } from "../../../../text/index.ts";
 import type { SavedRepair } from "../../shared/level-results.ts";
 import type { LevelProps } from "../board/props.ts";
-import { SheetSvg } from "../board/sheet-view.tsx";
+import { SheetSvg } from "../player/sheet-svg.tsx";
 import { prefersReducedMotion } from "../stage/motion.ts";
 import { checker } from "./art.ts";
 import { Choose } from "./choose.tsx";

@@ -1,0 +1,138 @@
+/** Turns a run that breaks a listing into data for the player, with the lines that ran in each step. */
+import { muted, type Model } from "../../engine/check/index.ts";
+import { originOf, problemIn, tell, type StepTaken } from "../../engine/sim/index.ts";
+import { isFaultyState } from "../../protocols/byzantine/index.ts";
+import { sameData, type ProtocolTypes, type Script } from "../../protocols/core/index.ts";
+import { capitalise, formatList } from "../../text/index.ts";
+import type { Move, Playback } from "../figures/playback/data.ts";
+import type { CodeLine, Handling, Listing } from "../figures/playback/listing.ts";
+import { kindOf } from "../figures/words.ts";
+import { counterexamplePlaybackOf } from "../player/player.ts";
+import { playIn } from "../verify/counterexample.ts";
+import { lensOf } from "../board/sheet.ts";
+import { sheetsOf } from "./attack-sheets.ts";
+import type { ClassSource, ProcessClass } from "./class-source.ts";
+
+type V = ProtocolTypes;
+
+export interface Attack {
+  readonly source: ClassSource;
+  /** The line that is struck out, if any. */
+  readonly without?: CodeLine | undefined;
+  /** The model of the attack, for the listing or a copy of it. */
+  readonly modelOf: (Class: ProcessClass) => Model<V>;
+  readonly script: Script<V>;
+}
+
+/** Returns null if the script is impossible or violates nothing. */
+export function playbackOfAttack(attack: Attack): Playback | null {
+  const { source, without, modelOf, script } = attack;
+  const model = withoutUnusedLies(modelOf(without ? source.copy({ without }) : source.Class), script);
+  const run = muted(() => playIn(model, script));
+  if (run.violation === null) return null;
+  const { trace } = run;
+  const liars = trace.names.filter((_, node) => isFaultyState(model.protocol.initial(node)));
+  const problem = problemIn(run)!;
+  const title = capitalise(liars.length === 0 ? `${problem}.` : `${formatList(liars)} lied, and ${problem}.`);
+  // The first starts happen at time 0, and only set the scene.
+  const playback = counterexamplePlaybackOf(trace, { title, from: 1 });
+  const spans = tell(trace, undefined, "full").filter(({ at, from }) => at > 0 && from < trace.events.length);
+  const taken = new Map<number, StepTaken<V>>();
+  muted(() => originOf(trace)!.repeat({ onStep: (step) => taken.set(step.event, step) }));
+  const listing = listingOf(
+    attack,
+    spans.map(({ from }) => taken.get(from)),
+  );
+  const lens = lensOf(model);
+  if (lens === undefined) return { ...withoutIdleMessages(playback), listing };
+  return { ...withoutStage(playback), listing: { ...listing, sheets: sheetsOf(trace, spans, lens) } };
+}
+
+/** A liar sends everything that it can, and the narration should mention only what arrives. */
+function withoutUnusedLies(model: Model<V>, script: Script<V>): Model<V> {
+  const { protocol } = model;
+  const step: typeof protocol.step = (before, input, context) => {
+    const { state, effects } = protocol.step(before, input, context);
+    if (!isFaultyState(state)) return { state, effects };
+    const arrives = (effect: (typeof effects)[number]): boolean =>
+      script.some((action) => sameData(action, { ...effect, kind: "deliver", from: context.self }));
+    return { state, effects: effects.filter(arrives) };
+  };
+  return { ...model, protocol: { ...protocol, step } };
+}
+
+/** The title already says how the run ends. */
+const withMoves = (playback: Playback, change: (move: Move) => Move): Playback => ({
+  ...playback,
+  situations: playback.situations.map(({ moves }) => ({ moves: moves.map(change) })),
+});
+
+/** The messages that never arrive would crowd the others off the stage. */
+function withoutIdleMessages(playback: Playback): Playback {
+  const moves = playback.situations.flatMap((situation) => situation.moves);
+  const arrives = (from: number | null, to: number | null, letter: number): boolean =>
+    moves.some(({ lane, hears }) => lane === to && hears?.from === from && hears.letter === letter);
+  return withMoves(playback, ({ sends = [], toSelf = [], ...move }) => ({
+    ...move,
+    sends: sends.filter(({ to, letter }) => arrives(move.lane, to, letter)),
+    toSelf: toSelf.filter((letter) => arrives(move.lane, move.lane, letter)),
+  }));
+}
+
+const withoutStage = (playback: Playback): Playback => ({
+  ...withMoves(playback, ({ to, text, lane, kind }) => ({ to, text, lane, kind })),
+  cards: [],
+  letters: [],
+  beginning: [],
+  inFlight: [],
+});
+
+/** @param steps undefined for a fault, in which no code runs. */
+function listingOf(
+  { source, without, modelOf }: Attack,
+  steps: readonly (StepTaken<V> | undefined)[],
+): Listing {
+  let reached = new Map<string, number[]>();
+  const onLine = (method: string, line: number): void =>
+    void reached.set(method, [...(reached.get(method) ?? []), line]);
+  const [traced, whole] = [source.copy({ without, onLine }), source.Class].map(
+    (one) => modelOf(one).protocol,
+  );
+  const repeat = (protocol: Model<V>["protocol"], { before, input, node }: StepTaken<V>) =>
+    muted(() => protocol.step(before, input, { self: node, now: 0 }));
+  const handlings = steps.map((step): Handling => {
+    reached = new Map();
+    if (step !== undefined) repeat(traced!, step);
+    const remark = remarkOn(step, source);
+    return { ran: [...reached], ...(remark !== undefined && { remark }) };
+  });
+  const differs = (step: StepTaken<V> | undefined): boolean =>
+    step !== undefined && !sameData(repeat(whole!, step), repeat(traced!, step));
+  const turn = steps.findIndex(differs) + 1;
+  return {
+    methods: source.methods
+      .filter(({ name }) => handlings.some(({ ran }) => ran.some(([method]) => method === name)))
+      .map(({ lines, ...method }) => ({
+        ...method,
+        lines: lines.map(({ text, depth, letter }) => ({
+          text,
+          depth,
+          ...(letter !== undefined && { letter }),
+        })),
+      })),
+    steps: handlings,
+    ...(without?.letter !== undefined && { struck: without.letter }),
+    ...(turn > 0 && { turn }),
+  };
+}
+
+function remarkOn(step: StepTaken<V> | undefined, { methods }: ClassSource): string | undefined {
+  if (step === undefined) return "No handler runs.";
+  const { input, before } = step;
+  if (isFaultyState(before)) return "The liar runs whatever code it likes.";
+  if (input.kind === "start") return "The node starts again, with nothing but what it has saved.";
+  const kind =
+    input.kind === "timer" ? input.timer : kindOf("message" in input ? input.message : input.request);
+  const handler = `on${capitalise(kind)}`;
+  return methods.some(({ name }) => name === handler) ? undefined : `${handler} is inherited, unchanged.`;
+}

@@ -1,0 +1,139 @@
+/** Checks a lesson's listing, and attacks it without each of its lettered lines. */
+import type { ProtocolTypes, Script } from "../../protocols/core/index.ts";
+import { formatList } from "../../text/index.ts";
+import { withDisplay } from "../figures/index.ts";
+import type { Playback, Strike } from "../figures/playback/data.ts";
+import { playbackHtml, playbackText } from "../figures/playback/html.ts";
+import type { CodeLine } from "../figures/playback/listing.ts";
+import type { PlayerView } from "../player/player.ts";
+import { verifyInStages, type Stage, type StagedResult } from "../verify/stages.ts";
+import { withWatchdog } from "../verify/step-watchdog.ts";
+import { playbackOfAttack } from "./attack.ts";
+import { ClassSource, type ProcessClass } from "./class-source.ts";
+
+type V = ProtocolTypes;
+
+/** A run of the model of one stage. */
+export interface Recording {
+  readonly stage: number;
+  readonly script: Script<V>;
+}
+
+export interface Subject {
+  /** The checks of a class that has the messages of the listing, the smallest first. */
+  readonly stages: (Class: ProcessClass) => readonly Stage<V>[];
+  readonly notChecked: string;
+  /** By letter. A recording only saves the search: it counts if it still ends in a violation when it is replayed. */
+  readonly recorded: Readonly<Record<string, Recording>>;
+}
+
+/** The checker, set up for the listing of one lesson. */
+export interface Harness {
+  /** Searches for a run that breaks the class, and shows it beside the code. */
+  check(Class: ProcessClass): Promise<StagedResult<V>>;
+  /**
+   * Shows an attack on the class without the line that has this letter, and offers one for each other letter.
+   *
+   * @throws RangeError if no line has that letter, or two lines have the same one.
+   */
+  strike(Class: ProcessClass, letter: string): Promise<PlayerView>;
+  /** @internal */
+  readonly subject: Subject;
+}
+
+/** The time that one step of a listing may take. */
+const stepSeconds = 2;
+
+export const harnessFor = (subject: Subject): Harness => ({
+  subject,
+  check: async (Class) =>
+    verifyInStages(subject.stages(Class), {
+      notChecked: `${subject.notChecked} If you have deleted a line, a pass does not show that it is unnecessary.`,
+      draw: (stage, script) => replay(subject, new ClassSource(Class), undefined, { stage, script })!,
+    }),
+  async strike(Class, letter) {
+    const source = new ClassSource(Class);
+    const strikes: Strike[] = [];
+    for (const { method, line } of letteredLines(source, letter))
+      strikes.push({
+        letter: line.letter!,
+        method,
+        text: line.text,
+        attack: await attackOn(subject, source, line),
+      });
+    const playback = { ...strikes.find((strike) => strike.letter === letter)!.attack, strikes };
+    return withDisplay({ playback }, () => ({
+      "text/html": playbackHtml(playback),
+      "text/plain": playbackText(playback),
+    }));
+  },
+});
+
+function letteredLines({ Class, methods }: ClassSource, wanted: string) {
+  const found = methods.flatMap(({ name, lines }) =>
+    lines.flatMap((line) => (line.letter === undefined ? [] : { method: name, line })),
+  );
+  const letters = found.map(({ line }) => line.letter!);
+  const repeated = letters.find((letter, index) => letters.indexOf(letter) !== index);
+  if (repeated !== undefined)
+    throw new RangeError(
+      `${Class.name} has two lines with the letter ${repeated}. Give one of them another.`,
+    );
+  if (letters.includes(wanted)) return found;
+  const others =
+    letters.length === 0
+      ? "Put one before a statement, as in `A: this.save();`."
+      : `It has ${formatList(letters)}.`;
+  throw new RangeError(`${Class.name} has no line with the letter ${JSON.stringify(wanted)}. ${others}`);
+}
+
+function replay(
+  { stages }: Subject,
+  source: ClassSource,
+  without: CodeLine | undefined,
+  { stage, script }: Recording,
+): Playback | null {
+  return playbackOfAttack({ source, without, script, modelOf: (Class) => stages(Class)[stage]!.model });
+}
+
+export async function searchFor({ stages }: Subject, Class: ProcessClass): Promise<Recording | null> {
+  const { results } = await verifyInStages(stages(Class));
+  const { counterexample } = results.at(-1)!;
+  return counterexample && { stage: results.length - 1, script: counterexample.script };
+}
+
+async function attackOn(subject: Subject, source: ClassSource, without: CodeLine): Promise<Playback> {
+  const letter = without.letter!;
+  const names = subject.stages(source.Class).map(({ name }) => name);
+  const attempt = async (recording: Recording | null | undefined): Promise<Playback | null> => {
+    if (!recording) return null;
+    const run = await withWatchdog(stepSeconds, async (watch) =>
+      watch(() => replay(subject, source, without, recording)),
+    );
+    return run && { ...run, note: `Found with ${names[recording.stage]}.` };
+  };
+  const attack =
+    (await attempt(subject.recorded[letter])) ??
+    (await attempt(await searchFor(subject, source.copy({ without }))));
+  if (attack === null) {
+    return {
+      ...noRun,
+      title: `No attack was found without line ${letter}. That does not show that the line is unnecessary.`,
+      note: `Searched: ${names.join("; ")}.`,
+      listing: { methods: [], steps: [], struck: letter },
+    };
+  }
+  const condition = attack.listing!.turn === undefined ? "With or without" : "Without";
+  return { ...attack, title: `${condition} line ${letter}: ${attack.title}` };
+}
+
+const noRun: Omit<Playback, "title"> = {
+  lanes: [],
+  others: 0,
+  you: null,
+  cards: [],
+  letters: [],
+  values: [],
+  beginning: [],
+  situations: [{ moves: [] }],
+};

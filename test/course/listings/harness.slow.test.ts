@@ -1,0 +1,101 @@
+import { describe, expect, test } from "vitest";
+import type { Playback } from "../../../src/course/figures/index.ts";
+import { ClassSource } from "../../../src/course/listings/class-source.ts";
+import { searchFor } from "../../../src/course/listings/harness.ts";
+import { paxosHarness } from "../../../src/course/listings/index.ts";
+import { cellsOf } from "../../mutants/lessons/listing.ts";
+import { inTurn } from "../../turns.ts";
+import { classIn, lessons } from "./lessons.ts";
+
+const stepsOf = ({ situations }: Playback) => situations.flatMap(({ moves }) => moves);
+
+const listings = await Promise.all(
+  lessons.map(async ({ lesson, harness }) => {
+    const source = new ClassSource(await classIn(lesson));
+    return { lesson, harness, source, lines: source.methods.flatMap(({ lines }) => lines) };
+  }),
+);
+
+describe.each(listings)(
+  "the listing of $lesson",
+  { timeout: 300_000 },
+  ({ lesson, harness, source, lines }) => {
+    const lettered = lines.filter(({ letter }) => letter !== undefined);
+
+    test("has a recorded attack of at most 25 steps on each lettered line, which needs that line to be struck", async () => {
+      expect(Object.keys(harness.subject.recorded)).toEqual(lettered.map(({ letter }) => letter));
+      const { playback } = await harness.strike(source.Class, lettered[0]!.letter!);
+      for (const { letter, method, text, attack } of playback.strikes!) {
+        const { turn, steps, methods } = attack.listing!;
+        expect(attack.title).toMatch(new RegExp(`^Without line ${letter}: `));
+        expect(stepsOf(attack).length, letter).toBe(harness.subject.recorded[letter]!.script.length);
+        expect(steps.length, letter).toBe(stepsOf(attack).length);
+        expect(steps.length, letter).toBeLessThanOrEqual(25);
+        const struck = methods
+          .find(({ name }) => name === method)!
+          .lines.findIndex((line) => line.letter === letter);
+        expect(new Map(steps[turn! - 1]!.ran).get(method), `${letter}: ${text}`).toContain(struck);
+      }
+    });
+
+    test("has each of its letters cited by the text", () => {
+      const prose = cellsOf(lesson).flatMap(({ id, text }) =>
+        ["proof", "agreement-follows", "whole-rule", "what-differs"].includes(id) ? text : [],
+      );
+      const cited = prose
+        .join(" ")
+        .replaceAll(/\$[^$]*\$/g, "")
+        .match(/(?<=\(|\b(?:[Ll]ines?|and) )[A-Z]\b/g);
+      expect(new Set(cited)).toEqual(new Set(lettered.map(({ letter }) => letter)));
+    });
+
+    test.each(inTurn(lettered))("is broken by a new search without line $letter", async (without) => {
+      const attack = await searchFor(harness.subject, source.copy({ without }));
+      expect(attack!.script.length).toBeLessThanOrEqual(25);
+    });
+  },
+);
+
+describe("an edited listing", { timeout: 300_000 }, () => {
+  const strike = async (letter: string, ...edit: string[]) =>
+    (await paxosHarness.strike(await classIn("02-single-decree", edit), letter)).playback;
+
+  test("is searched for an attack on a new letter", async () => {
+    const { title } = await strike("M", "    this.voters.clear();", " M: this.voters.clear();");
+    expect(title).toMatch(/^Without line M: .* which no quorum had accepted/);
+  });
+
+  test("is not told that a line is unnecessary if the search finds nothing", async () => {
+    const playback = await strike(
+      "H",
+      " I: this",
+      "    if (isAbove(this.promised, ballot)) return;\n I: this",
+    );
+    expect(playback.title).toBe(
+      "No attack was found without line H. That does not show that the line is unnecessary.",
+    );
+    expect(stepsOf(playback)).toEqual([]);
+  });
+
+  test("is told if it fails whether or not the line is struck", async () => {
+    const { title } = await strike("G", "accepted: this.accepted", "accepted: null");
+    expect(title).toMatch(/^With or without line G: /);
+  });
+
+  test("gets the counterexample of its check beside its own code", async () => {
+    const result = await paxosHarness.check(
+      await classIn("02-single-decree", ["if (highest)", "if (false && highest)"]),
+    );
+    const html = Reflect.get(result, Symbol.for("Jupyter.display"))()["text/html"];
+    expect(result.verdict).toBe("violated");
+    expect(html).toContain("if (false && highest) return highest.value;");
+  });
+
+  test.each([
+    ["Z", [], 'Paxos has no line with the letter "Z". It has A, B, C, D, E, F, G, H, I, J, K and L.'],
+    ["H", [" L: ", " B: "], "Paxos has two lines with the letter B. Give one of them another."],
+    ["H", ["    this.wanted = value;", "    while (value);"], "`step` never ends"],
+  ])("is refused with the reason (%#)", async (letter, edit, message) => {
+    await expect(strike(letter, ...edit)).rejects.toThrow(message);
+  });
+});

@@ -15,6 +15,8 @@ import type { ClassSource, ProcessClass } from "./class-source.ts";
 
 type V = ProtocolTypes;
 
+type Step = StepTaken<V> & { readonly isCutShort: boolean };
+
 export interface Attack {
   readonly source: ClassSource;
   /** The line that is struck out, if any. */
@@ -41,7 +43,15 @@ export function playbackOfAttack(attack: Attack): Playback | null {
   muted(() => originOf(trace)!.repeat({ onStep: (step) => taken.set(step.event, step) }));
   const listing = listingOf(
     attack,
-    spans.map(({ from }) => taken.get(from)),
+    spans.map(({ from, to }) => {
+      const step = taken.get(from);
+      return (
+        step && {
+          ...step,
+          isCutShort: trace.events[to]?.kind === "crash" && to - from <= step.transition.effects.length,
+        }
+      );
+    }),
   );
   const lens = lensOf(model);
   if (lens === undefined) return { ...withoutIdleMessages(playback), listing };
@@ -88,10 +98,7 @@ const withoutStage = (playback: Playback): Playback => ({
 });
 
 /** @param steps undefined for a fault, in which no code runs. */
-function listingOf(
-  { source, without, modelOf }: Attack,
-  steps: readonly (StepTaken<V> | undefined)[],
-): Listing {
+function listingOf({ source, without, modelOf }: Attack, steps: readonly (Step | undefined)[]): Listing {
   let reached = new Map<string, number[]>();
   const onLine = (method: string, line: number): void =>
     void reached.set(method, [...(reached.get(method) ?? []), line]);
@@ -126,9 +133,10 @@ function listingOf(
   };
 }
 
-function remarkOn(step: StepTaken<V> | undefined, { methods }: ClassSource): string | undefined {
+function remarkOn(step: Step | undefined, { methods }: ClassSource): string | undefined {
   if (step === undefined) return "No handler runs.";
-  const { input, before } = step;
+  const { input, before, isCutShort } = step;
+  if (isCutShort) return "The node crashes before all of this has taken effect.";
   if (isFaultyState(before)) return "The liar runs whatever code it likes.";
   if (input.kind === "start") return "The node starts again, with nothing but what it has saved.";
   const kind =

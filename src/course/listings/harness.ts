@@ -7,7 +7,8 @@ import { playbackHtml, playbackText } from "../figures/playback/html.ts";
 import type { CodeLine } from "../figures/playback/listing.ts";
 import type { PlayerView } from "../player/player.ts";
 import { verifyInStages, type Stage, type StagedResult } from "../verify/stages.ts";
-import { withWatchdog } from "../verify/step-watchdog.ts";
+import { withModelTimeLimit } from "../verify/step-watchdog.ts";
+import { TimeLimitError } from "../verify/time-limit.ts";
 import { playbackOfAttack } from "./attack.ts";
 import { ClassSource, type ProcessClass } from "./class-source.ts";
 
@@ -40,9 +41,6 @@ export interface Harness {
   /** @internal */
   readonly subject: Subject;
 }
-
-/** The time that one step of a listing may take. */
-const stepSeconds = 2;
 
 export const harnessFor = (subject: Subject): Harness => ({
   subject,
@@ -105,16 +103,13 @@ export async function searchFor({ stages }: Subject, Class: ProcessClass): Promi
 async function attackOn(subject: Subject, source: ClassSource, without: CodeLine): Promise<Playback> {
   const letter = without.letter!;
   const names = subject.stages(source.Class).map(({ name }) => name);
-  const attempt = async (recording: Recording | null | undefined): Promise<Playback | null> => {
-    if (!recording) return null;
-    const run = await withWatchdog(stepSeconds, async (watch) =>
-      watch(() => replay(subject, source, without, recording)),
-    );
-    return run && { ...run, note: `Found with ${names[recording.stage]}.` };
+  const attempt = (recording: Recording | null | undefined): Playback | null => {
+    const run = recording && replay(subject, source, without, recording);
+    return run ? { ...run, note: `Found with ${names[recording.stage]}.` } : null;
   };
   const attack =
-    (await attempt(subject.recorded[letter])) ??
-    (await attempt(await searchFor(subject, source.copy({ without }))));
+    unlessTooSlow(() => attempt(subject.recorded[letter])) ??
+    attempt(await searchFor(subject, source.copy({ without })));
   if (attack === null) {
     return {
       ...noRun,
@@ -125,6 +120,16 @@ async function attackOn(subject: Subject, source: ClassSource, without: CodeLine
   }
   const condition = attack.listing!.turn === undefined ? "With or without" : "Without";
   return { ...attack, title: `${condition} line ${letter}: ${attack.title}` };
+}
+
+/** An edited step may never return. The search then takes over, and reports that step. */
+function unlessTooSlow(work: () => Playback | null): Playback | null {
+  try {
+    return withModelTimeLimit(5, work);
+  } catch (error) {
+    if (error instanceof TimeLimitError) return null;
+    throw error;
+  }
 }
 
 const noRun: Omit<Playback, "title"> = {

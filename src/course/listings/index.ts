@@ -31,7 +31,7 @@ export const fastPaxosHarness: Harness = /* @__PURE__ */ harnessFor({
 export const pbftHarness: Harness = /* @__PURE__ */ harnessFor({
   stages: pbftStages,
   notChecked:
-    "more than four replicas, a liar that reports a certificate, and progress in more than one run.",
+    "more than four replicas, a liar that reports a certificate, that a request is executed only once, and progress in more than one run.",
   recorded: recorded["Replica"]!,
 });
 

@@ -15,7 +15,12 @@ import {
 } from "../../protocols/core/index.ts";
 import type { Stage } from "../verify/stages.ts";
 import type { ProcessClass } from "./class-source.ts";
-import { certificatesAreSupported, executionsAgree, oneCertificateInAView } from "./pbft-properties.ts";
+import {
+  certificatesAreSupported,
+  executionsAgree,
+  executionsAreSupported,
+  oneCertificateInAView,
+} from "./pbft-properties.ts";
 import { pbftProtocol, type ListedPbft, type Report, type Vote } from "./pbft-protocol.ts";
 
 type V = ListedPbft;
@@ -64,7 +69,8 @@ function saysAnything({
     name: "lies",
     initial: certificates.map((_, signer) => ({ view: views[0]!, signer, certificate: null })),
     act(heard, { input }) {
-      if (input.kind === "start") return { memory: heard, effects: toOthers(opening) };
+      if (input.kind === "start")
+        return { memory: heard, effects: toOthers([...opening, ...prePrepares(views.at(-1)! + 1, [])]) };
       if (input.kind !== "message" || input.message.kind !== "viewChange")
         return { memory: heard, effects: [] };
       const { kind: _, ...report } = input.message;
@@ -93,8 +99,11 @@ function inSetting(protocol: Protocol<V>, { liar, views, certificates = [] }: Se
     ...protocol,
     initial: (node) => ({
       ...protocol.initial(node),
-      view: views[0]!,
-      certificate: certificates[node] ?? null,
+      ...(certificates[node] && {
+        view: views[0]!,
+        certificate: certificates[node],
+        commits: [(node + 1) % certificates.length],
+      }),
     }),
     step(before, input, context) {
       if (context.self === liar) return { state: before, effects: [] };
@@ -159,7 +168,7 @@ export const pbftStages = (Class: ProcessClass): readonly Stage<ProtocolTypes>[]
   },
   {
     name: "a liar as the primary of view 11, after one request was prepared in view 9 and an empty one executed in view 10",
-    model: modelOf(Class, { ...thirdView, liar: 3 }),
+    model: modelOf(Class, { ...thirdView, liar: 3 }, [executionsAreSupported(3, 3, 11)]),
   },
   {
     name: "three views, the first with a lying primary",

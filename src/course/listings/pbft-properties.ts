@@ -59,3 +59,28 @@ export const certificatesAreSupported = (
       : null;
   },
 });
+
+/** Likewise, a hasty execution does harm only in a later view. */
+export const executionsAreSupported = (
+  liar: NodeId,
+  quorum: number,
+  inView: number,
+): Property<V, { readonly commits: readonly Vote[]; readonly problem: string | null }> => ({
+  name: "an executed request has the commits of a quorum",
+  initial: { commits: [], problem: null },
+  watches: ["send", "decide"],
+  observe(memory, node, event) {
+    if (node !== liar && event.kind === "send" && event.to === node && event.message.kind === "commit") {
+      const { kind: _, ...vote } = event.message;
+      return { ...memory, commits: [...memory.commits, vote] };
+    }
+    if (event.kind !== "decide" || event.decision.view !== inView) return memory;
+    const { view, value } = event.decision;
+    if (memory.commits.filter((vote) => sameData(vote, { view, value })).length + 1 >= quorum) return memory;
+    return {
+      ...memory,
+      problem: `node ${node} executes ${formatData(value)} in view ${view}, without the commits of a quorum`,
+    };
+  },
+  violation: ({ problem }) => problem,
+});

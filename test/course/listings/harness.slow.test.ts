@@ -2,12 +2,15 @@ import { describe, expect, test } from "vitest";
 import type { Playback } from "../../../src/course/figures/index.ts";
 import { ClassSource } from "../../../src/course/listings/class-source.ts";
 import { searchFor } from "../../../src/course/listings/harness.ts";
-import { paxosHarness } from "../../../src/course/listings/index.ts";
+import { durablePaxosHarness, paxosHarness } from "../../../src/course/listings/index.ts";
+import { playIn } from "../../../src/course/verify/index.ts";
 import { cellsOf } from "../../mutants/lessons/listing.ts";
 import { inTurn } from "../../turns.ts";
 import { classIn, lessons } from "./lessons.ts";
 
 const stepsOf = ({ situations }: Playback) => situations.flatMap(({ moves }) => moves);
+
+const htmlOf = (result: object) => Reflect.get(result, Symbol.for("Jupyter.display"))()["text/html"];
 
 const listings = await Promise.all(
   lessons.map(async ({ lesson, harness }) => {
@@ -28,7 +31,9 @@ describe.each(listings)(
       for (const { letter, method, text, attack } of playback.strikes!) {
         const { turn, steps, methods } = attack.listing!;
         expect(attack.title).toMatch(new RegExp(`^Without line ${letter}: `));
-        expect(stepsOf(attack).length, letter).toBe(harness.subject.recorded[letter]!.script.length);
+        const { stage, script } = harness.subject.recorded[letter]!;
+        const Struck = source.copy({ without: lettered.find((line) => line.letter === letter) });
+        expect(playIn(harness.subject.stages(Struck)[stage]!.model, script).violation, letter).not.toBeNull();
         expect(steps.length, letter).toBe(stepsOf(attack).length);
         expect(steps.length, letter).toBeLessThanOrEqual(25);
         const struck = methods
@@ -86,9 +91,19 @@ describe("an edited listing", { timeout: 300_000 }, () => {
     const result = await paxosHarness.check(
       await classIn("02-single-decree", ["if (highest)", "if (false && highest)"]),
     );
-    const html = Reflect.get(result, Symbol.for("Jupyter.display"))()["text/html"];
     expect(result.verdict).toBe("violated");
-    expect(html).toContain("if (false && highest) return highest.value;");
+    expect(htmlOf(result)).toContain("if (false && highest) return highest.value;");
+  });
+
+  test("is told if the node crashes before the marked lines have all taken effect", async () => {
+    const edit = [
+      " Q: this.save();\n",
+      "",
+      "accepted: this.accepted });",
+      "accepted: this.accepted });\n    this.save();",
+    ];
+    const result = await durablePaxosHarness.check(await classIn("03-failures", edit));
+    expect(htmlOf(result)).toContain("The node crashes before all of this has taken effect.");
   });
 
   test.each([

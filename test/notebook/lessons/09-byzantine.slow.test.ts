@@ -1,4 +1,6 @@
 import { liarsTable, twoBlocks } from "paxoslab/scenarios";
+import type * as Core from "paxoslab/core";
+import type * as Sim from "paxoslab/sim";
 import { expect, test } from "vitest";
 import { safe } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
@@ -86,6 +88,37 @@ test("messages grow quadratically in PBFT and linearly in the others", async () 
     }),
   );
   expect(exponents).toEqual([2, 1, 1]);
+});
+
+test("a correct new primary of the listing proposes the request that has a certificate", async () => {
+  const decided = await read(async ({ Replica }, { load }) => {
+    const [{ protocolOf }, { simulate }] = [
+      await load<typeof Core>("paxoslab/core"),
+      await load<typeof Sim>("paxoslab/sim"),
+    ];
+    const asks = <const Request>(at: number, node: number, request: Request) => ({
+      at,
+      action: { kind: "request" as const, node, request },
+    });
+    const commit = { kind: "commit", view: 0, value: "drains" } as const;
+    const everybody = [0, 1, 2, 3];
+    const { decisions } = simulate({
+      protocol: protocolOf(Replica, 4),
+      nodes: 4,
+      seed: 1,
+      network: { latency: { kind: "constant", latency: 10 }, loss: 0, duplication: 0, ordering: "any" },
+      schedule: [
+        asks(0, 0, { kind: "request", value: "drains" }),
+        ...everybody.map((node) => asks(100, node, { kind: "timeout" })),
+        asks(200, 1, { kind: "request", value: "pumps" }),
+      ],
+      messageFaults: everybody.flatMap((from) =>
+        everybody.flatMap((to) => (from === to ? [] : { from, to, message: commit })),
+      ),
+    });
+    return decisions.map(({ decision }) => decision);
+  });
+  expect(decided).toEqual([0, 1, 2, 3].map(() => ({ view: 1, value: "drains" })));
 });
 
 test("the listed rules pass the check, and each suggested edit fails it as described", async () => {

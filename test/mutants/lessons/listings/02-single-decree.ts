@@ -28,6 +28,29 @@ export const listing: Listing = {
     "a proposer reuses its ballot": ["++this.round", "1"],
     "a promise reports no vote": ["accepted: this.accepted", "accepted: null"],
   },
-  harmless: {},
-  surviving: {},
+  harmless: {
+    "The initial ballots stay no higher than any real one, or are replaced before they are read.": [
+      "Paxos: 0 → 1",
+      "Paxos: 0 → (-1)",
+      "Paxos: 0 → 1 #2",
+      "Paxos: 0 → (-1) #2",
+      "Paxos: 0 → 1 #3",
+      "Paxos: 0 → (-1) #3",
+      "Paxos: 0 → 1 #4",
+      "Paxos: 0 → (-1) #4",
+      "Paxos: 0 → 1 #5",
+      "Paxos: 0 → (-1) #5",
+    ],
+    "Only a placeholder changes.": ['Paxos: "" → "mutant"'],
+    "The node decides the same value again.": [
+      "Paxos: this.voters.size >= this.quorum → false",
+      "Paxos: this.voters.size >= this.quorum → this.voters.size > this.quorum",
+    ],
+  },
+  surviving: {
+    "progress in more than one run": [
+      "Paxos: Math.floor(this.n / 2) → Math.ceil(this.n / 2)",
+      "Paxos: 1 → 2",
+    ],
+  },
 };

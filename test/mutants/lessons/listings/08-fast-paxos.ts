@@ -18,6 +18,20 @@ export const listing: Listing = {
     "votes for different values add up": ["sameData(other, vote)", "sameData(other.ballot, vote.ballot)"],
     "votes in different rounds add up": ["sameData(other, vote)", "other.value === vote.value"],
   },
-  harmless: {},
-  surviving: {},
+  harmless: {
+    "Classic rounds start one higher.": ["FastPaxos: 1 → 2"],
+    "At most one value can pass the test.": [
+      "FastPaxos: votes.find((vote) => count(vote) + silent >= this.fastQuorum) → votes.findLast((vote) => count(vote) + silent >= this.fastQuorum)",
+    ],
+    "An older vote replaces a newer one, or the same value is decided again.": [
+      "FastPaxos: last && !isAbove(vote.ballot, last.ballot) → false",
+    ],
+  },
+  surviving: {
+    "progress in more than one run": [
+      "FastPaxos: last && !isAbove(vote.ballot, last.ballot) → last",
+      "FastPaxos: !isAbove(vote.ballot, last.ballot) → isAbove(vote.ballot, last.ballot)",
+      "FastPaxos: vote.ballot.round === 1 → true",
+    ],
+  },
 };

@@ -34,5 +34,13 @@ export const listing: Listing = {
       "chosenBatches: candidates.sort((a, b) => b.view - a.view)[0]?.batch ?? [] → ((candidates.sort((a, b) => b.view - a.view)[0]?.batch) || ([]))",
     ],
   },
-  surviving: {},
+  surviving: {
+    "reports that were made for another view": [
+      "isJustified: one.view === view && rules.isSoundViewChange(one, verifier) → rules.isSoundViewChange(one, verifier)",
+      "isJustified: one.view === view → true",
+    ],
+    "forged signatures": [
+      "isJustified: sameData(sent, due) && prePrepares.every((one) => keys.isGenuine(one)) → sameData(sent, due)",
+    ],
+  },
 };

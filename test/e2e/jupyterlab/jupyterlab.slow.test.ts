@@ -1,18 +1,53 @@
 import { spawnSync } from "node:child_process";
-import { expect, test } from "vitest";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { readNotebook, writeNotebook } from "../../../src/notebook/ipynb/index.ts";
 import { folderOfTest } from "../../folders.ts";
 import { needs } from "../../needs.ts";
-import { whyNoBrowser } from "../browser.ts";
+import { launchBrowser, whyNoBrowser } from "../browser.ts";
 import { whyNoBubblewrap } from "../../programs/grader/bubblewrap.ts";
 import { program } from "../program.ts";
 import { expectHalfRunLessonToReopen } from "./half-run.ts";
-import { environmentIn, whyNoJupyterLab } from "./running-jupyterlab.ts";
+import {
+  documented,
+  environmentIn,
+  openNotebook,
+  runAboveAndSave,
+  startJupyterLab,
+  whyNoJupyterLab,
+} from "./running-jupyterlab.ts";
 
 test(
   "a half-run lesson reopens in JupyterLab with pictures",
   needs(whyNoJupyterLab, whyNoBrowser),
   async () => {
     await expectHalfRunLessonToReopen(folderOfTest(), "jupyter");
+  },
+);
+
+test(
+  "a line of a listing is struck by the letter in a cell, and by a tap",
+  needs(whyNoJupyterLab, whyNoBrowser),
+  async () => {
+    const [home, lesson] = [folderOfTest(), "notebooks/03-failures.ipynb"];
+    const server = await startJupyterLab(home, documented("jupyter"));
+    onTestFinished(server.stop);
+    const copy = await readNotebook(join(home, "work", lesson));
+    const cells = copy.cells
+      .filter(({ id }) => ["forgotten-promise", "listing", "listing-strikes", "failure-model"].includes(id!))
+      .map((cell) => ({ ...cell, source: cell.source.replace('DurablePaxos, "R"', 'DurablePaxos, "Q"') }));
+    await writeNotebook(join(home, "work", lesson), { ...copy, cells });
+    const browser = await launchBrowser();
+    onTestFinished(async () => browser.close());
+    const page = await browser.newPage({ viewport: { width: 1366, height: 900 } });
+    await openNotebook(page, server, lesson);
+    await runAboveAndSave(page, 3);
+    await page.getByRole("region", { name: /^Without line Q: / }).waitFor();
+    await page.getByRole("button", { name: "Strike line P" }).click();
+    await page.getByText("Line P would have changed this step.").waitFor();
+    expect(await page.locator('.handler[aria-hidden="false"] del').allTextContents()).toEqual([
+      "this.save();",
+    ]);
   },
 );
 

@@ -35,7 +35,7 @@ export function sheetsOf(
             .map(({ ballot }) => ({ voter: event.kind === "send" ? event.node : event.from, ballot }))
         : [],
     );
-    if (place === undefined) return sheet;
+    if (place === undefined || !lens.voters.includes(place.voter)) return sheet;
     const column = ballots.findIndex((ballot) => compareSheetBallots(ballot, place.ballot) === 0);
     return withBox(sheet, lens.voters.indexOf(place.voter), column, { isNew: true });
   };

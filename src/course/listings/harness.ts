@@ -5,6 +5,7 @@ import { withDisplay } from "../figures/index.ts";
 import type { Playback, Strike } from "../figures/playback/data.ts";
 import { playbackHtml, playbackText } from "../figures/playback/html.ts";
 import type { CodeLine } from "../figures/playback/listing.ts";
+import { ifItFits } from "../figures/playback/pictures.ts";
 import type { PlayerView } from "../player/player.ts";
 import { verifyInStages, type Stage, type StagedResult } from "../verify/stages.ts";
 import { withModelTimeLimit } from "../verify/step-watchdog.ts";
@@ -47,7 +48,9 @@ export const harnessFor = (subject: Subject): Harness => ({
   check: async (Class) =>
     verifyInStages(subject.stages(Class), {
       notChecked: `${subject.notChecked} If you have deleted a line, a pass does not show that it is unnecessary.`,
-      draw: (stage, script) => replay(subject, new ClassSource(Class), undefined, { stage, script })!,
+      // An edit may leave messages that the sheet cannot read, or names that a copy cannot see. The usual player then shows the run.
+      draw: (stage, script) =>
+        ifItFits(() => replay(subject, new ClassSource(Class), undefined, { stage, script })) ?? undefined,
     }),
   async strike(Class, letter) {
     const source = new ClassSource(Class);

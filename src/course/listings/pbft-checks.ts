@@ -102,6 +102,7 @@ function inSetting(protocol: Protocol<V>, { liar, views, certificates = [] }: Se
       ...(certificates[node] && {
         view: views[0]!,
         certificate: certificates[node],
+        // A commit for that certificate, which must not count for the next one.
         commits: [(node + 1) % certificates.length],
       }),
     }),

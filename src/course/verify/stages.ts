@@ -30,7 +30,7 @@ interface StageOptions<V extends ProtocolTypes> {
   readonly seed?: number;
   readonly notChecked?: string;
   /** Supplies the player's data for a counterexample in the stage with this index. @internal */
-  readonly draw?: (stage: number, script: Script<V>) => Playback;
+  readonly draw?: (stage: number, script: Script<V>) => Playback | undefined;
 }
 
 /**

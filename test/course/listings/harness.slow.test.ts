@@ -4,7 +4,9 @@ import { ClassSource } from "../../../src/course/listings/class-source.ts";
 import { searchFor } from "../../../src/course/listings/harness.ts";
 import { durablePaxosHarness, paxosHarness } from "../../../src/course/listings/index.ts";
 import { playIn } from "../../../src/course/verify/index.ts";
+import type { CodeCell } from "../../../src/notebook/ipynb/index.ts";
 import { cellsOf } from "../../mutants/lessons/listing.ts";
+import { written } from "../../notebook/lessons/lessons.ts";
 import { inTurn } from "../../turns.ts";
 import { classIn, lessons } from "./lessons.ts";
 
@@ -41,6 +43,12 @@ describe.each(listings)(
           .lines.findIndex((line) => line.letter === letter);
         expect(new Map(steps[turn! - 1]!.ran).get(method), `${letter}: ${text}`).toContain(struck);
       }
+    });
+
+    test("passes its check whole, in the output that the lesson's own test confirms", () => {
+      const { cells } = written.find(({ slug }) => slug === lesson)!.notebook;
+      const { outputs } = cells.find(({ id }) => id === "listing-check") as CodeCell;
+      expect(JSON.stringify(outputs)).toContain(`No violation found in ${source.Class.name}.`);
     });
 
     test("has each of its letters cited by the text", () => {
@@ -93,6 +101,18 @@ describe("an edited listing", { timeout: 300_000 }, () => {
     );
     expect(result.verdict).toBe("violated");
     expect(htmlOf(result)).toContain("if (false && highest) return highest.value;");
+  });
+
+  test("gets its counterexample even if it calls a function that a copy cannot see", async () => {
+    const edit = [
+      "class Paxos",
+      "const isLate = () => false;\nclass Paxos",
+      "H: if (isAbove(this.promised, ballot))",
+      "H: if (isLate())",
+    ];
+    expect(htmlOf(await paxosHarness.check(await classIn("02-single-decree", edit)))).toContain(
+      "are both chosen",
+    );
   });
 
   test("is told if the node crashes before the marked lines have all taken effect", async () => {

@@ -4,9 +4,9 @@ import {
   believed,
   findSplit,
   findStall,
-  leastQuorum,
-  leastWitnesses,
-  mostFaults,
+  smallestQuorum,
+  smallestWeakQuorum,
+  maxFaults,
   supporters,
 } from "#exercise/byzantine-quorum/byzantine-quorum.ts";
 
@@ -17,15 +17,15 @@ const majoritiesOfThree = [
 ];
 
 test("it takes four nodes to tolerate one faulty node", () => {
-  expect(mostFaults(3)).toBe(0);
-  expect(mostFaults(4)).toBe(1);
+  expect(maxFaults(3)).toBe(0);
+  expect(maxFaults(4)).toBe(1);
 });
 
 test("with one faulty node, it takes two witnesses, and a quorum depends on the number of nodes", () => {
-  expect(leastWitnesses(1)).toBe(2);
-  expect(leastQuorum(3, 1)).toBeNull();
-  expect(leastQuorum(4, 1)).toBe(3);
-  expect(leastQuorum(5, 1)).toBe(4);
+  expect(smallestWeakQuorum(1)).toBe(2);
+  expect(smallestQuorum(3, 1)).toBeNull();
+  expect(smallestQuorum(4, 1)).toBe(3);
+  expect(smallestQuorum(5, 1)).toBe(4);
 });
 
 test("one liar can split the majorities of three nodes", () => {

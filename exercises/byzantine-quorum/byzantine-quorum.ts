@@ -1,7 +1,7 @@
 import type { NodeId, NodeSet } from "paxoslab/core";
 
 /** The largest number of faulty nodes (f) for which this many nodes have consistent and available quorums. */
-export function mostFaults(nodes: number): number {
+export function maxFaults(nodes: number): number {
   // TODO: "a third" is often quoted. Try it with three nodes.
   return Math.floor(nodes / 3);
 }
@@ -10,13 +10,13 @@ export function mostFaults(nodes: number): number {
  * The smallest quorum size if `faults` nodes may be faulty. Any two quorums must share a correct node, and the correct nodes
  * alone must be enough for a quorum. Null if there is no such size.
  */
-export function leastQuorum(nodes: number, _faults: number): number | null {
+export function smallestQuorum(nodes: number, _faults: number): number | null {
   // TODO: two majorities may share only one node, which may be faulty.
   return Math.floor(nodes / 2) + 1;
 }
 
 /** The smallest number of nodes that is certain to include a correct one. */
-export function leastWitnesses(faults: number): number {
+export function smallestWeakQuorum(faults: number): number {
   // TODO: how many nodes can tell you the same lie?
   return faults;
 }

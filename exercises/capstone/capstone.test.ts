@@ -1,6 +1,5 @@
 import { emptyArray, itemAt, withItem } from "paxoslab/core";
-import type { LeaderPart } from "paxoslab/protocols/joined-log";
-import { noOp, type Value } from "paxoslab/protocols/multi-paxos";
+import { noOp, type ClientCommand, type SlotProposal, type Value } from "paxoslab/protocols/multi-paxos";
 import { assertPasses } from "paxoslab/study";
 import { expect, test } from "vitest";
 import { acceptorAt, proposals, recovered, withAcceptor } from "#exercise/capstone/capstone.ts";
@@ -32,22 +31,26 @@ test("accepting in one slot raises the promise for all, and leaves the other slo
   expect([0, 1, 2].map((slot) => itemAt(log, slot))).toEqual([inSlot0, accepted, inSlot2]);
 });
 
-/** The leader's agenda, for promises that report each slot at most once. */
-const agenda: LeaderPart<string>["agenda"] = (promises, from, own) => {
+/** The leader's function, for promises that report each slot at most once. */
+function valuesToPropose(
+  promises: readonly (readonly SlotProposal<string>[])[],
+  from: number,
+  own: readonly ClientCommand<string>[],
+): Value<string>[] {
   const reports = promises.flat();
   const values: Value<string>[] = [];
   for (let slot = from; reports.some((report) => report.slot >= slot); slot++)
     values.push(reports.find((report) => report.slot === slot)?.value ?? noOp);
   return [...values, ...own.map((one) => batch(one.client, one.command))];
-};
+}
 
-test("a new leader proposes the proposer's value, and then the agenda", () => {
+test("a new leader proposes the proposer's value, and then those of the later slots", () => {
   const campaign = {
     slot: 4,
     promises: [{ node: 2, accepted: [{ slot: 6, ballot: ballot(2), value: pumps }] }],
   };
 
-  const values = proposals(campaign, drains, [command(3, "buses")], agenda);
+  const values = proposals(campaign, drains, [command(3, "buses")], valuesToPropose);
 
   expect(values).toEqual([drains, noOp, pumps, batch(3, "buses")]);
 });

@@ -1,7 +1,14 @@
 import { endOf, itemAt, itemsFrom, withItem, type ClientCommand } from "paxoslab/core";
-import type { Campaign, Disk, LeaderPart, Memory, Recovered } from "paxoslab/protocols/joined-log";
-import type { Slot, Value } from "paxoslab/protocols/multi-paxos";
+import type { Campaign, Disk, Memory, Recovered } from "paxoslab/protocols/joined-log";
+import type { Slot, SlotProposal, Value } from "paxoslab/protocols/multi-paxos";
 import type { AcceptorState } from "paxoslab/protocols/single-decree";
+
+/** The function of the leader exercise: given each acceptor's reports, it returns the values for the slots from `from` on. */
+export type ValuesToPropose<C> = (
+  promises: readonly (readonly SlotProposal<C>[])[],
+  from: Slot,
+  own: readonly ClientCommand<C>[],
+) => readonly Value<C>[];
 
 /** The state that your acceptor is given before it handles a request for this slot. */
 export function acceptorAt<C>({ promised, log }: Memory<C>, _slot: Slot): AcceptorState<Value<C>> {
@@ -25,16 +32,15 @@ export function withAcceptor<C>(
  * @param campaign the slot for which the proposer ran phase 1, and what each promise has reported from that slot on.
  * @param first the value that the proposer has picked for that slot.
  * @param own the commands that this node's clients are waiting for.
- * @param agenda the leader's function: given the reports, a slot and the commands, it returns the values from that slot on.
  */
 export function proposals<C>(
   campaign: Campaign<C>,
   first: Value<C>,
   own: readonly ClientCommand<C>[],
-  agenda: LeaderPart<C>["agenda"],
+  valuesToPropose: ValuesToPropose<C>,
 ): readonly Value<C>[] {
-  // TODO: what do the promises report, and at which slot does the agenda begin?
-  return [first, ...agenda([], campaign.slot, own)];
+  // TODO: what do the promises report, and from which slot on does the leader pick the values?
+  return [first, ...valuesToPropose([], campaign.slot, own)];
 }
 
 /** What the node restores from its disk after a crash. */

@@ -1,13 +1,13 @@
 import { assertPasses } from "paxoslab/study";
 import { expect, test } from "vitest";
-import { areSafe, findGap, leastFast } from "#exercise/fast-quorum/fast-quorum.ts";
+import { areSafe, findGap, smallestFast } from "#exercise/fast-quorum/fast-quorum.ts";
 
 test("among five acceptors, fast quorums need four if phase 1 asks three", () => {
-  expect(leastFast(5, 3)).toBe(4);
+  expect(smallestFast(5, 3)).toBe(4);
 });
 
 test("if phase 1 asks all five, three are enough for a fast quorum", () => {
-  expect(leastFast(5, 5)).toBe(3);
+  expect(smallestFast(5, 5)).toBe(3);
 });
 
 test("majorities are too small for fast rounds", () => {

@@ -2,7 +2,7 @@ import type { NodeSet } from "paxoslab/core";
 import type { FastSizes } from "paxoslab/protocols/fast-paxos";
 
 /** The smallest safe size of fast quorums among `count` acceptors, if phase-1 quorums have size `phase1`. */
-export function leastFast(count: number, _phase1: number): number {
+export function smallestFast(count: number, _phase1: number): number {
   // TODO: "three quarters" is often quoted. What does it assume about phase 1?
   return Math.ceil((3 * count) / 4);
 }

@@ -4,9 +4,9 @@ import {
   areSafe,
   cheapest,
   findGap,
-  goesOn,
+  isAvailable,
   grid,
-  leastPhase2,
+  smallestPhase2,
   tolerates,
 } from "#exercise/flexible-quorum/flexible-quorum.ts";
 
@@ -22,7 +22,7 @@ const columns = [
 ];
 
 test("if phase 1 asks four of five acceptors, two are enough for phase 2", () => {
-  expect(leastPhase2(5, 4)).toBe(2);
+  expect(smallestPhase2(5, 4)).toBe(2);
   expect(areSafe(5, { phase1: 4, phase2: 2 })).toBe(true);
   expect(areSafe(5, { phase1: 4, phase2: 1 })).toBe(false);
 });
@@ -37,8 +37,8 @@ test("rows intersect columns, but not other rows", () => {
 });
 
 test("two crashes can block both rows, though not every two do", () => {
-  expect(goesOn(rows, [0, 1])).toBe(true);
-  expect(goesOn(rows, [0, 3])).toBe(false);
+  expect(isAvailable(rows, [0, 1])).toBe(true);
+  expect(isAvailable(rows, [0, 3])).toBe(false);
   expect(tolerates(rows)).toBe(1);
 });
 

@@ -33,7 +33,7 @@ export function areSafe(count: number, { phase1, phase2 }: Sizes): boolean {
 }
 
 /** The smallest safe size of phase-2 quorums among `count` acceptors, if phase-1 quorums have size `phase1`. */
-export function leastPhase2(count: number, _phase1: number): number {
+export function smallestPhase2(count: number, _phase1: number): number {
   // TODO
   return Math.floor(count / 2) + 1;
 }
@@ -54,7 +54,7 @@ export function grid(_rows: number, _columns: number): Listed {
 }
 
 /** Whether at least one of these quorums has no member that is down. */
-export function goesOn(_quorums: readonly NodeSet[], _down: NodeSet): boolean {
+export function isAvailable(_quorums: readonly NodeSet[], _down: NodeSet): boolean {
   // TODO
   return true;
 }

@@ -1,15 +1,15 @@
 import { majority } from "paxoslab/core";
 import { assertPasses } from "paxoslab/study";
 import { expect, test } from "vitest";
-import { isLoyal, leaseFrom, leaseLength, leaseUntil } from "#exercise/lease/lease.ts";
+import { mustRefuse, leaseFrom, leaseLength, leaseUntil } from "#exercise/lease/lease.ts";
 
-const terms = { patience: 100_000, clockDrift: 0.1 };
+const terms = { timeout: 100_000, clockDrift: 0.1 };
 
-test("a loyal follower refuses every candidate but its leader", () => {
-  const role = { kind: "following", leader: { round: 5, node: 1 }, isPatient: true } as const;
+test("until its timeout expires, a follower refuses every candidate but its leader", () => {
+  const role = { kind: "following", leader: { round: 5, node: 1 }, isTimerRunning: true } as const;
 
-  expect(isLoyal(role, 2)).toBe(true);
-  expect(isLoyal(role, 1)).toBe(false);
+  expect(mustRefuse(role, 2)).toBe(true);
+  expect(mustRefuse(role, 1)).toBe(false);
 });
 
 test("a slow reply does not extend the lease", () => {

@@ -1,5 +1,31 @@
-import type { Duration, NodeId, QuorumSystem, Time } from "paxoslab/core";
-import type { NodeState, Role } from "paxoslab/protocols/multi-paxos";
+import type { Ballot, Duration, NodeId, QuorumSystem, Time } from "paxoslab/core";
+
+/** What a node is doing, with the parts of that state on which a lease depends. */
+export type Role =
+  | {
+      readonly kind: "following";
+      /** The ballot of its leader; null after a restart. */
+      readonly leader: Ballot | null;
+      /** Whether its election timeout has not expired yet. */
+      readonly isTimerRunning: boolean;
+    }
+  | { readonly kind: "campaigning" }
+  | {
+      readonly kind: "leading";
+      /** The number of the last configuration for which it has completed phase 1. */
+      readonly prepared: number;
+      readonly lease: { readonly until: Time; readonly servesFrom: number } | null;
+    };
+
+export interface NodeState {
+  readonly role: Role;
+  readonly replica: {
+    /** The first slot that the node has not applied. */
+    readonly next: number;
+    /** The configuration in force, followed by those that begin at a later slot. */
+    readonly configurations: readonly { readonly number: number; readonly from: number }[];
+  };
+}
 
 /** A node's reply to a heartbeat; the leader also replies to its own. Both times come from the leader's clock. */
 export interface Answered {
@@ -10,14 +36,14 @@ export interface Answered {
 
 export interface Terms {
   /** The election timeout: for this long after a heartbeat, on its own clock, a follower refuses other candidates. */
-  readonly patience: Duration;
+  readonly timeout: Duration;
   /** The rate of each clock is between 1 - clockDrift and 1 + clockDrift. 0.05 means 5 %. */
   readonly clockDrift: number;
 }
 
 /** Whether a node in this role must refuse a prepare from this candidate. */
-export function isLoyal<C>(role: Role<C>, _candidate: NodeId): boolean {
-  // TODO: a leader is loyal to itself. And a follower?
+export function mustRefuse(role: Role, _candidate: NodeId): boolean {
+  // TODO: a leader refuses every candidate. And a follower?
   return role.kind === "leading";
 }
 
@@ -28,30 +54,20 @@ export function leaseFrom(_sentAt: Time, answeredAt: Time): Time {
 }
 
 /** How many whole microseconds the leader's clock is certain to advance while a follower's timeout is running. */
-export function leaseLength({ patience }: Terms): Duration {
+export function leaseLength({ timeout }: Terms): Duration {
   // TODO: what if your clock is slow and the other one is fast?
-  return patience;
+  return timeout;
 }
 
 /** The time, on the leader's clock, until which nobody else can be elected; null if too few members have replied. */
 export function leaseUntil(answers: readonly Answered[], _quorums: QuorumSystem, terms: Terms): Time | null {
-  // TODO: is one loyal node enough? Which answers count?
+  // TODO: is one reply enough? Which answers count?
   const last = answers[answers.length - 1];
   return last === undefined ? null : leaseFrom(last.sentAt, last.answeredAt) + leaseLength(terms);
 }
 
 /** Whether this node may answer a read from its own replica when its clock shows `now`. */
-export function mayServe<S, C, R>({ role }: NodeState<S, C, R>, _now: Time): boolean {
+export function mayServe({ role }: NodeState, _now: Time): boolean {
   // TODO: the node believes that it leads. Is this still true? And is its copy up to date?
   return role.kind === "leading";
-}
-
-/** Your functions as rules of the protocol, for the simulator. You do not need to change this. */
-export function leaseRules() {
-  return {
-    isLoyal,
-    leaseFrom,
-    leaseLength: (patience: Duration, clockDrift: number) => leaseLength({ patience, clockDrift }),
-    mayServe,
-  };
 }

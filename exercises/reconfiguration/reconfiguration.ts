@@ -1,5 +1,13 @@
 import type { NodeId, NodeSet, QuorumSystem } from "paxoslab/core";
-import type { Membership, Slot, Tenure } from "paxoslab/protocols/multi-paxos";
+import type { Membership, Slot } from "paxoslab/protocols/multi-paxos";
+
+/** The members that decide the slots from `from` on, until the next configuration begins. */
+export interface Configuration {
+  /** Configurations are numbered consecutively, in the order in which they were chosen. */
+  readonly number: number;
+  readonly from: Slot;
+  readonly membership: Membership;
+}
 
 /** The quorum system of a configuration, whose `acceptors` are its members. */
 export type QuorumsOf = (membership: Membership) => QuorumSystem;
@@ -13,10 +21,10 @@ export function inForceFrom(chosenIn: Slot, _window: number): Slot {
   return chosenIn + 1;
 }
 
-/** The tenure that is in force in this slot. Tenures are sorted by `from`, and the first begins at or before the slot. */
-export function governs(tenures: readonly Tenure[], _slot: Slot): Tenure {
-  // TODO: the latest tenure may not have begun yet.
-  return tenures[tenures.length - 1]!;
+/** The configuration that is in force in this slot. Configurations are sorted by `from`, and the first begins at or before the slot. */
+export function configurationAt(configurations: readonly Configuration[], _slot: Slot): Configuration {
+  // TODO: the latest configuration may not have begun yet.
+  return configurations[configurations.length - 1]!;
 }
 
 /** Whether this node's promises and acceptances count in a slot with these quorums. */
@@ -26,26 +34,22 @@ export function hasVote(_node: NodeId, _quorums: QuorumSystem): boolean {
 }
 
 /** The nodes that get a candidate's prepare for slot `from` and all later slots: each once, in any order. */
-export function asksWhom(tenures: readonly Tenure[], _from: Slot, quorumsOf: QuorumsOf): readonly NodeId[] {
+export function prepareRecipients(
+  configurations: readonly Configuration[],
+  _from: Slot,
+  quorumsOf: QuorumsOf,
+): readonly NodeId[] {
   // TODO: who votes in the later slots?
-  return quorumsOf(tenures[0]!.membership).acceptors;
+  return quorumsOf(configurations[0]!.membership).acceptors;
 }
 
 /** Whether a leader may propose in this slot, given the nodes that have promised its ballot. */
 export function mayPropose(
-  _tenures: readonly Tenure[],
+  _configurations: readonly Configuration[],
   _slot: Slot,
   promises: NodeSet,
   _quorumsOf: QuorumsOf,
 ): boolean {
   // TODO: whose promises count, and how many are needed?
   return promises.length > 0;
-}
-
-/** Your functions as rules of the protocol, for the simulator and the model checker. You do not need to change this. */
-export function reconfigurationRules() {
-  const membership: Membership = { kind: "initial" };
-  const isPrepared = (promises: NodeSet, quorums: QuorumSystem): boolean =>
-    mayPropose([{ number: 0, from: 0, membership }], 0, promises, () => quorums);
-  return { inForceFrom, governs, hasVote, isPrepared };
 }

@@ -1,7 +1,7 @@
 import { nodes as nodesOf, type NodeId, type NodeSet } from "paxoslab/core";
 
 /** The largest f with n > 3f. */
-export function mostFaults(nodes: number): number {
+export function maxFaults(nodes: number): number {
   return Math.floor((nodes - 1) / 3);
 }
 
@@ -9,13 +9,13 @@ export function mostFaults(nodes: number): number {
  * Two sets of q out of n nodes can share as few as 2q - n, and consistency needs that to be more than f. Availability needs
  * q <= n - f, because the faulty nodes may stay silent. A size between these limits exists only if n > 3f.
  */
-export function leastQuorum(nodes: number, faults: number): number | null {
+export function smallestQuorum(nodes: number, faults: number): number | null {
   const quorum = Math.floor((nodes + faults) / 2) + 1;
   return quorum <= nodes - faults ? quorum : null;
 }
 
 /** Any f witnesses can all be faulty, but f + 1 cannot. */
-export function leastWitnesses(faults: number): number {
+export function smallestWeakQuorum(faults: number): number {
   return faults + 1;
 }
 

@@ -2,7 +2,7 @@ import type { NodeSet } from "paxoslab/core";
 import type { FastSizes } from "paxoslab/protocols/fast-paxos";
 
 /** The smallest whole number q with `phase1 + 2q > 2 · count`. If phase 1 uses majorities, that is about three quarters. */
-export function leastFast(count: number, phase1: number): number {
+export function smallestFast(count: number, phase1: number): number {
   return Math.floor((2 * count - phase1) / 2) + 1;
 }
 

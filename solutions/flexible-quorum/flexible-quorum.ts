@@ -29,7 +29,7 @@ export function areSafe(count: number, { phase1, phase2 }: Sizes): boolean {
 }
 
 /** One more than a phase-1 quorum leaves out. */
-export function leastPhase2(count: number, phase1: number): number {
+export function smallestPhase2(count: number, phase1: number): number {
   return count - phase1 + 1;
 }
 
@@ -51,7 +51,7 @@ export function grid(rows: number, columns: number): Listed {
   };
 }
 
-export function goesOn(quorums: readonly NodeSet[], down: NodeSet): boolean {
+export function isAvailable(quorums: readonly NodeSet[], down: NodeSet): boolean {
   return quorums.some((quorum) => !quorum.some((node) => down.includes(node)));
 }
 

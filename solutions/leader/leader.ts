@@ -2,19 +2,28 @@ import { isAbove, itemsFrom, type Ballot, type SparseArray } from "paxoslab/core
 import {
   noOp,
   type ClientCommand,
-  type NodeState,
   type Proposal,
   type Slot,
   type SlotProposal,
   type Value,
 } from "paxoslab/protocols/multi-paxos";
 
+/** The parts of a node's state that phase 1 is about. */
+export interface NodeState<C> {
+  /** The highest ballot that the node has promised, for all slots. */
+  readonly promised: Ballot | null;
+  /** By slot, the last proposal that the node has accepted. */
+  readonly log: SparseArray<Proposal<C>>;
+  /** `next` is the first slot that the node has not applied. */
+  readonly replica: { readonly next: Slot };
+}
+
 /**
  * Each slot is an instance of single-decree Paxos. If a value was chosen there at a lower ballot, the quorum that accepted it
  * intersects the quorum that promised, and the highest report carries that value (P2c). In a slot without reports nothing can
  * be chosen at a lower ballot, so the leader is free, and proposes a no-op so that replicas can execute the later slots.
  */
-export function agenda<C>(
+export function valuesToPropose<C>(
   promises: readonly (readonly SlotProposal<C>[])[],
   from: Slot,
   own: readonly ClientCommand<C>[],
@@ -34,21 +43,11 @@ export function agenda<C>(
 const ballotOf = <C>(proposal: Proposal<C> | undefined): Ballot | null => proposal?.ballot ?? null;
 
 /** From this slot on, the node's own log says only what it has accepted, not what is chosen. */
-export function asksFrom<S, C, R>({ replica }: NodeState<S, C, R>): Slot {
+export function firstSlotToPrepare<C>({ replica }: NodeState<C>): Slot {
   return replica.next;
 }
 
 /** Any of these proposals may have been chosen without this acceptor's knowledge. */
-export function reports<S, C, R>({ log }: NodeState<S, C, R>, from: Slot): readonly SlotProposal<C>[] {
+export function reports<C>({ log }: NodeState<C>, from: Slot): readonly SlotProposal<C>[] {
   return itemsFrom(log, from).map(({ index: slot, item }) => ({ slot, ...item }));
-}
-
-/** Plugs the three functions into the protocol. */
-export function leaderRules() {
-  return { asksFrom, reports, adopts };
-}
-
-function adopts<C>(reported: SparseArray<Proposal<C>>, slot: Slot): Value<C> | null {
-  const promise = itemsFrom(reported).map(({ index, item }) => ({ slot: index, ...item }));
-  return agenda([promise], slot, [])[0] ?? null;
 }

@@ -1,5 +1,13 @@
 import type { NodeId, NodeSet, QuorumSystem } from "paxoslab/core";
-import type { Membership, Slot, Tenure } from "paxoslab/protocols/multi-paxos";
+import type { Membership, Slot } from "paxoslab/protocols/multi-paxos";
+
+/** The members that decide the slots from `from` on, until the next configuration begins. */
+export interface Configuration {
+  /** Configurations are numbered consecutively, in the order in which they were chosen. */
+  readonly number: number;
+  readonly from: Slot;
+  readonly membership: Membership;
+}
 
 /** The quorum system of a configuration, whose `acceptors` are its members. */
 export type QuorumsOf = (membership: Membership) => QuorumSystem;
@@ -12,9 +20,9 @@ export function inForceFrom(chosenIn: Slot, window: number): Slot {
   return chosenIn + window;
 }
 
-/** The last tenure that has begun by this slot. */
-export function governs(tenures: readonly Tenure[], slot: Slot): Tenure {
-  return tenures.findLast(({ from }) => from <= slot)!;
+/** The last configuration that has begun by this slot. */
+export function configurationAt(configurations: readonly Configuration[], slot: Slot): Configuration {
+  return configurations.findLast(({ from }) => from <= slot)!;
 }
 
 /** Quorums are guaranteed to intersect only if they consist of members. */
@@ -23,9 +31,13 @@ export function hasVote(node: NodeId, { acceptors }: QuorumSystem): boolean {
 }
 
 /** One phase 1 covers all slots from `from` on, so it goes to the present members and to all future ones. */
-export function asksWhom(tenures: readonly Tenure[], from: Slot, quorumsOf: QuorumsOf): readonly NodeId[] {
-  const first = governs(tenures, from).number;
-  const members = tenures
+export function prepareRecipients(
+  configurations: readonly Configuration[],
+  from: Slot,
+  quorumsOf: QuorumsOf,
+): readonly NodeId[] {
+  const first = configurationAt(configurations, from).number;
+  const members = configurations
     .filter(({ number }) => number >= first)
     .flatMap(({ membership }) => quorumsOf(membership).acceptors);
   return [...new Set(members)];
@@ -36,19 +48,11 @@ export function asksWhom(tenures: readonly Tenure[], from: Slot, quorumsOf: Quor
  * new members alone.
  */
 export function mayPropose(
-  tenures: readonly Tenure[],
+  configurations: readonly Configuration[],
   slot: Slot,
   promises: NodeSet,
   quorumsOf: QuorumsOf,
 ): boolean {
-  const quorums = quorumsOf(governs(tenures, slot).membership);
+  const quorums = quorumsOf(configurationAt(configurations, slot).membership);
   return quorums.isPhase1Quorum(promises.filter((node) => hasVote(node, quorums)));
-}
-
-/** Your functions as rules of the protocol, for the simulator and the model checker. You do not need to change this. */
-export function reconfigurationRules() {
-  const membership: Membership = { kind: "initial" };
-  const isPrepared = (promises: NodeSet, quorums: QuorumSystem): boolean =>
-    mayPropose([{ number: 0, from: 0, membership }], 0, promises, () => quorums);
-  return { inForceFrom, governs, hasVote, isPrepared };
 }

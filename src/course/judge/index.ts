@@ -35,6 +35,14 @@ export {
   longerSearch,
 } from "./exercise.ts";
 export type { FunctionVerdict, OwnFunctions } from "./lesson-functions.ts";
+export { withFormerFeedback } from "./former-feedback.ts";
+export {
+  formerExports,
+  hasFormerExports,
+  inFormerNames,
+  type PortNames,
+  withAllNames,
+} from "./former-names.ts";
 export { allowedImports, importRule } from "./imports.ts";
 export { NotPlainData, plainData, type Json } from "./plain-data.ts";
 export { type JudgeOptions, judge, seedFor, keptText } from "./judge.ts";

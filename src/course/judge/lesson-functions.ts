@@ -1,6 +1,7 @@
 import { escapeXml as escapeHtml } from "../../text/index.ts";
 import { findFailingCase } from "../scenarios/learner-functions.ts";
 import type { AnyExercise } from "./exercise.ts";
+import { receivingBothNames, renamedExports } from "./former-names.ts";
 import { inProcess } from "./subject.ts";
 import { judge } from "./judge.ts";
 import { anyPort } from "./port.ts";
@@ -102,7 +103,7 @@ function withFunctions(
   functions: OwnFunctions,
   counter: { calls: number },
 ): Built {
-  const { exports } = anyPort(exercise.port);
+  const port = anyPort(exercise.port);
   const skipped = new Set<string>();
   const renamed = new Map<string, string>();
   const module = { ...reference };
@@ -115,8 +116,11 @@ function withFunctions(
         : answer;
     };
     const part = lessonFunction(exercise, name, own);
-    if (part === undefined && !exports.includes(name)) throw unknownFunction(exercise, name);
-    const built = part?.build(counted as never, { ...module } as never) ?? { [name]: counted };
+    const current = renamedExports(port).find(([, former]) => former === name)?.[0] ?? name;
+    if (part === undefined && !port.exports.includes(current)) throw unknownFunction(exercise, name);
+    const built = part?.build(counted as never, { ...module } as never) ?? {
+      [current]: receivingBothNames(port, counted),
+    };
     for (const one of part?.without ?? []) skipped.add(one);
     for (const theirs of Object.keys(built)) renamed.set(theirs, name);
     Object.assign(module, built);

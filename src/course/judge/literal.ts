@@ -1,15 +1,24 @@
+import { emptyArray, itemsFrom, sameData, withItem, type SparseArray } from "../../protocols/core/index.ts";
 import type { Json } from "./plain-data.ts";
 
 /** Returns an expression for an object that already has a name, such as `r1.state`. */
 type NameOf = (data: object) => string | undefined;
 
-/** Plain data as JavaScript source. The encodings of plain-data.ts become the `Map`, `Set` or object that they stand for. */
+/**
+ * Plain data as JavaScript source. The encodings of plain-data.ts become the `Map`, `Set` or object that they stand for, and a
+ * sparse array becomes the calls of `paxoslab/core` that build it.
+ */
 export function literal(data: unknown, nameOf: NameOf = () => undefined): string {
   if (typeof data === "string") return JSON.stringify(data);
   if (typeof data !== "object" || data === null) return String(data);
   const name = nameOf(data);
   if (name !== undefined) return name;
   if (Array.isArray(data)) return `[${data.map((item) => literal(item, nameOf)).join(", ")}]`;
+  if (isSparseArray(data))
+    return itemsFrom(data).reduce(
+      (text, { index, item }) => `core.withItem(${text}, ${index}, ${literal(item, nameOf)})`,
+      "core.emptyArray",
+    );
   const { "@value": scalar, "@class": className, "@items": items, ...fields } = data as Record<string, Json>;
   if (typeof scalar === "string") return scalar;
   if (className === "Map" || className === "Set") return `new ${className}(${literal(items, nameOf)})`;
@@ -25,6 +34,21 @@ export function literal(data: unknown, nameOf: NameOf = () => undefined): string
       ? "[]"
       : `Object.create(${className === "null" ? "null" : `${className}.prototype`})`;
   return `Object.assign(${empty}, ${object})`;
+}
+
+/** Whether `withItem` builds exactly this object. A solution can return anything, including a damaged tree. */
+export function isSparseArray(data: object): data is SparseArray<unknown> {
+  if (!("root" in data && "height" in data && typeof data.height === "number" && data.height <= 8))
+    return false;
+  try {
+    const rebuilt = itemsFrom(data as SparseArray<unknown>).reduce<SparseArray<unknown>>(
+      (array, { index, item }) => withItem(array, index, item),
+      emptyArray,
+    );
+    return sameData(rebuilt, data);
+  } catch {
+    return false;
+  }
 }
 
 /**

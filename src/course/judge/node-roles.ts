@@ -4,13 +4,10 @@ import type { Role } from "../../protocols/multi-paxos/index.ts";
 
 type RoleOf<Kind, C> = Extract<Role<C>, { readonly kind: Kind }>;
 
-export const following = (leader: NodeId | null, isPatient: boolean): RoleOf<"following", never> => ({
-  kind: "following",
-  leader: leader === null ? null : { round: 2, node: leader },
-  isPatient,
-});
-
-export const campaigning = <C>(node: NodeId, fields: Partial<RoleOf<"campaigning", C>> = {}): Role<C> => ({
+export const campaigning = <C>(
+  node: NodeId,
+  fields: Partial<RoleOf<"campaigning", C>> = {},
+): RoleOf<"campaigning", C> => ({
   kind: "campaigning",
   ballot: { round: 2, node },
   promises: [node],
@@ -18,7 +15,7 @@ export const campaigning = <C>(node: NodeId, fields: Partial<RoleOf<"campaigning
   ...fields,
 });
 
-export const leading = <C>(node: NodeId, fields: Partial<RoleOf<"leading", C>>): Role<C> => ({
+export const leading = <C>(node: NodeId, fields: Partial<RoleOf<"leading", C>>): RoleOf<"leading", C> => ({
   kind: "leading",
   ballot: { round: 2, node },
   promises: [node],

@@ -20,6 +20,13 @@ export interface Port<Module, Calls extends CallsOf<Calls>> {
   readonly file: string;
   /** Functions that the submission must export. */
   readonly exports: readonly (keyof Module & string)[];
+  /**
+   * The names that release 0.4.0 used, by the current name of an export or of a field in an argument. A solution is recognised by
+   * its former exports, so a field can be renamed only together with an export.
+   */
+  readonly formerNames?: Readonly<Record<string, string>>;
+  /** Exports that `ownModule` adds to a solution with `formerNames`, with which a lesson plugs it into the library's protocol. */
+  readonly rules?: (module: Module) => object;
   readonly calls: {
     readonly [Name in keyof Calls]: (module: Module, ...args: Parameters<Calls[Name]>) => unknown;
   };
@@ -46,7 +53,7 @@ export type Meter = <T>(call: string, work: () => T) => T;
 export type CallsOf<Calls> = { readonly [Name in keyof Calls]: (...args: never[]) => unknown };
 
 interface PortOptions<Module, Calls extends CallsOf<Calls>> extends Partial<
-  Pick<AnyPort, "provides" | "solvedBy" | "state">
+  Pick<Port<Module, Calls>, "provides" | "solvedBy" | "state" | "formerNames" | "rules">
 > {
   readonly calls?: Partial<Port<Module, Calls>["calls"]>;
 }
@@ -93,6 +100,8 @@ export function onceFor<Module extends object, Role>(
 export interface AnyPort {
   readonly file: string;
   readonly exports: readonly string[];
+  readonly formerNames?: Readonly<Record<string, string>>;
+  readonly rules?: (module: never) => object;
   readonly calls: Readonly<Record<string, (module: never, ...args: never[]) => unknown>>;
   readonly provides: Readonly<Record<string, readonly string[]>>;
   readonly solvedBy?: readonly string[];

@@ -7,7 +7,7 @@
  */
 import * as fc from "fast-check";
 import type { NodeSet, QuorumSystem } from "../../protocols/core/index.ts";
-import { singleDecreePhrases, separateRoles } from "../../protocols/single-decree/index.ts";
+import { singleDecreePhrases } from "../../protocols/single-decree/index.ts";
 import type { Finding, Run } from "./exercise.ts";
 import { generated } from "./generated.ts";
 import { modelCheck } from "./model-check.ts";
@@ -22,6 +22,7 @@ import {
 } from "./quorum-inputs.ts";
 import { common, firstDisjoint, range, sameMembers, setText, subsets, type ByPhase } from "./quorums.ts";
 import type { Explanation, Trial } from "./trial.ts";
+import { paxosModel } from "./run-names.ts";
 
 /** Tests a safety invariant. The steps of `run` are printed after the call whose answer leads to them. */
 export const checkSafety = (
@@ -232,7 +233,7 @@ export function paxosWith(quorums: QuorumSystem): Finding | null {
   if (firstDisjoint(phase1, phase2) === null) return null;
   const bounds = { acceptors: acceptors.length, proposers: 2, ballots: 2 };
   return modelCheck(
-    separateRoles({ ...bounds, nacks: "unsaid", quorums, ...(quorums.sizes && { acceptorsAre: "alike" }) }),
+    paxosModel({ ...bounds, nacks: "unsaid", quorums, ...(quorums.sizes && { acceptorsAre: "alike" }) }),
     singleDecreePhrases,
   );
 }

@@ -4,7 +4,6 @@ import {
   emptyArray,
   formatBallot,
   isAbove,
-  itemsFrom,
   withItem,
   type Ballot,
   type Random,
@@ -109,17 +108,3 @@ export function valueText(value: Value | undefined): string {
 
 export const acceptedText = (proposal: Proposal | null | undefined): string =>
   proposal ? `${valueText(proposal.value)} at ballot ${formatBallot(proposal.ballot)}` : "nothing";
-
-/** An object as source text, in which the named sparse arrays are built with `withItem`. */
-export function withTables(source: (data: unknown) => string, data: object, ...tables: string[]): string {
-  const table = (array: SparseArray<unknown>): string =>
-    itemsFrom(array).reduce(
-      (text, { index, item }) => `core.withItem(${text}, ${index}, ${source(item)})`,
-      "core.emptyArray",
-    );
-  const fields = Object.entries(data).map(
-    ([key, value]) =>
-      `${key}: ${tables.includes(key) ? table(value as SparseArray<unknown>) : source(value)}`,
-  );
-  return `{ ${fields.join(", ")} }`;
-}

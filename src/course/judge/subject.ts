@@ -1,4 +1,5 @@
 import { formatThrown } from "../../protocols/core/index.ts";
+import { formerExports, isFormerModule, withCurrentNames } from "./former-names.ts";
 import type { AnyPort, Meter } from "./port.ts";
 import { NotPlainData, OwnClasses, plainData, revived, type Collection, type Json } from "./plain-data.ts";
 
@@ -98,7 +99,7 @@ export function inProcess(
 ): Subject {
   const missing = missingExport(port, exports);
   if (missing !== null) throw new Misbehaviour("does not load", missing);
-  const module = port.metered?.(exports as never, meter) ?? exports;
+  const module = port.metered?.(exports as never, meter) ?? withCurrentNames(port, exports);
   let isFirstCall = true;
   return {
     ask({ call, args, mayChange }: Question): Json {
@@ -210,8 +211,9 @@ function invoke(port: AnyPort, module: object, call: string, args: readonly unkn
 }
 
 /** The first missing or wrong export, as a sentence; null if there is none. */
-function missingExport({ file, exports }: AnyPort, module: object): string | null {
-  for (const name of exports) {
+function missingExport(port: AnyPort, module: object): string | null {
+  const { file } = port;
+  for (const name of isFormerModule(port, module) ? formerExports(port) : port.exports) {
     const found: unknown = (module as Readonly<Record<string, unknown>>)[name];
     if (typeof found === "function") {
       const kind = Object.prototype.toString.call(found).slice("[object ".length, -1);

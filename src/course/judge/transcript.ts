@@ -1,4 +1,4 @@
-import { isIdentifier, literal } from "./literal.ts";
+import { isIdentifier, isSparseArray, literal } from "./literal.ts";
 
 /**
  * By function, how a student would write the call, where the judge's question is not simply a call of an export.
@@ -11,6 +11,22 @@ export type CallSources<Calls> = {
     ...args: Calls[Name] extends (...args: infer Args) => unknown ? Args : never
   ) => string;
 };
+
+export type AnySources = CallSources<Record<string, (...args: unknown[]) => unknown>>;
+
+export const callSource = (
+  sources: AnySources,
+  { name, args }: Call,
+  source: (data: unknown) => string,
+): string => sources[name]?.(source, ...args) ?? `${name}(${args.map((arg) => source(arg)).join(", ")})`;
+
+const whole = Symbol("whole");
+
+/** An argument that is printed as `part`, the fields that the stub's type declares, although the solution was given all of `data`. */
+export const abridged = (data: object, part: object): object => ({ ...part, [whole]: data });
+
+export const unabridged = (data: unknown): unknown =>
+  typeof data === "object" && data !== null && whole in data ? data[whole] : data;
 
 export interface Call {
   readonly name: string;
@@ -34,7 +50,8 @@ const maxReturned = 600;
  */
 export class Transcript {
   readonly #entries: (Call | string)[] = [];
-  readonly #sources: CallSources<Record<string, (...args: unknown[]) => unknown>>;
+  readonly #sources: AnySources;
+  readonly #omitted = new Set<string>();
 
   constructor(sources: object = {}) {
     this.#sources = sources;
@@ -54,6 +71,10 @@ export class Transcript {
 
   define(source: string): void {
     this.#entries.push(...source.split("\n"));
+  }
+
+  omit(field: string): void {
+    this.#omitted.add(field);
   }
 
   add(call: Call): void {
@@ -84,9 +105,9 @@ export class Transcript {
     let previous = "";
     const lines = this.#entries.flatMap((entry) => {
       if (typeof entry === "string") return [entry];
-      const { name, args, answer } = entry;
-      const call = this.#sources[name]?.(source, ...args) ?? `${name}(${args.map(source).join(", ")})`;
-      if (entry === last) return logged(call, answer);
+      const { answer } = entry;
+      const call = callSource(this.#sources, entry, source);
+      if (entry === last) return logged(call, answer && { value: without(this.#omitted, answer.value) });
       if (answer === undefined) return [];
       if (typeof answer.value !== "object" || answer.value === null)
         return [`${call}; // ${literal(answer.value)}`];
@@ -96,7 +117,8 @@ export class Transcript {
       addNames(answer.value, variable, names);
       return [`const ${variable} = ${call};`];
     });
-    const imports = lines.some((line) => /(?<![\w."])core\.\w/.test(line)) ? [coreImport] : [];
+    const usesCore = (line: string): boolean => !line.startsWith("//") && /(?<![\w."])core\.\w/.test(line);
+    const imports = lines.some(usesCore) ? [coreImport] : [];
     return [...imports, ...lines, ...(expected === undefined ? [] : [`// expected: ${expected}`])];
   }
 }
@@ -113,13 +135,30 @@ function logged(call: string, answer: Call["answer"]): readonly string[] {
   return [log, `// returned: ${text.length > maxReturned ? `${text.slice(0, maxReturned)} …` : text}`];
 }
 
-/** Names an answer and every object in it. The contents of a `Map` or `Set` have no simple name. */
+function without(fields: ReadonlySet<string>, data: unknown): unknown {
+  if (typeof data !== "object" || data === null || Array.isArray(data)) return data;
+  const kept = Object.entries(data).filter(([key]) => !fields.has(key));
+  return Object.fromEntries(kept.map(([key, item]) => [key, without(fields, item)]));
+}
+
+/** Names an answer and every object in it. The contents of a `Map`, a `Set` or a sparse array have no simple name. */
 function addNames(data: unknown, path: string, names: Map<object, string>): void {
   if (typeof data !== "object" || data === null) return;
   names.set(data, path);
+  if (isSparseArray(data)) return;
   for (const [key, item] of Object.entries(data)) {
     if (key.startsWith("@")) continue;
-    const step = isIdentifier(key) ? `.${key}` : `[${Array.isArray(data) ? key : JSON.stringify(key)}]`;
-    addNames(item, path + step, names);
+    const field = isIdentifier(key) ? `.${key}` : `[${JSON.stringify(key)}]`;
+    addNames(item, path + (Array.isArray(data) ? itemStep(data, Number(key)) : field), names);
   }
+}
+
+/** Selects an item by its `kind` if it has one, because the compiler cannot tell from an index which member of a union it is. */
+function itemStep(items: readonly unknown[], index: number): string {
+  const kinds = items.map((item) => (item as { readonly kind?: unknown } | null)?.kind);
+  const kind = kinds[index];
+  if (typeof kind !== "string") return `[${index}]!`;
+  const test = `(item) => item.kind === ${literal(kind)}`;
+  const nth = kinds.slice(0, index).filter((other) => other === kind).length;
+  return nth === 0 ? `.find(${test})!` : `.filter(${test})[${nth}]!`;
 }

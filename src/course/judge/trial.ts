@@ -61,6 +61,11 @@ export class Trial {
     this.#transcript?.define(source);
   }
 
+  /** Leaves a field that the exercise is not about out of the quoted result. */
+  omit(field: string): void {
+    this.#transcript?.omit(field);
+  }
+
   /** Makes calls that only observe the state. They are printed only if a violation is found inside `observe`. */
   probe<Result>(observe: () => Result): Result {
     const length = this.#transcript?.length ?? 0;

@@ -78,9 +78,17 @@ export class Graders {
     if (prepared.kind === "fault") return graded(verdictWithoutPoints(exercise, seed, prepared.fault));
     const { file } = exercise.port;
     const sandboxCode = { exercise: await exerciseScript(exercise), submission: prepared.script, file };
-    const { outside } = prepared;
+    const { outside, hasFormerNames } = prepared;
     const limits = { ...limitsOf(exercise, isolation.kind === "quickjs"), ...this.#options.limits };
-    const request: JudgeRequest = { slug, ...(packed && { packed }), seed, sandboxCode, outside, limits };
+    const request: JudgeRequest = {
+      slug,
+      ...(packed && { packed }),
+      seed,
+      sandboxCode,
+      outside,
+      hasFormerNames,
+      limits,
+    };
     const first = await this.#judge(request);
     // A busy machine inflates even CPU time, so a submission that timed out is retried with nothing else running. That way,
     // contention never costs a student points.

@@ -9,6 +9,7 @@ import {
   loadExercise,
   Misbehaviour,
   allowedImports,
+  withFormerFeedback,
   type CapturePrinted,
   type CaseResult,
   type JudgeOptions,
@@ -87,7 +88,8 @@ export async function judgeSolution(
     const subject = record === undefined ? direct : recordedSubject(direct, record, overruns);
     // A project takes hundreds of thousands of steps, so only its failing run is allowed to print.
     if (isProject) globalThis.console = silent!;
-    const verdict = judge(exercise, subject, { ...options, outside: prepared.outside });
+    const worded = prepared.hasFormerNames ? withFormerFeedback(exercise) : exercise;
+    const verdict = judge(worded, subject, { ...options, outside: prepared.outside });
     const lines = withLines ? linesOfMessages() : {};
     return {
       kind: "judged",

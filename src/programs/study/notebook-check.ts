@@ -21,6 +21,7 @@ import {
   verdictText,
   type TextOptions,
   verdictHtml,
+  withAllNames,
   type FunctionVerdict,
   type OwnFunctions,
 } from "../../course/judge/index.ts";
@@ -66,7 +67,13 @@ export async function chooseModule<Module>(
   const whose = isOwn ? "yours" : "the reference";
   const why = checked === null ? "you have not started it yet" : "your solution does not pass yet";
   const what = isOwn ? "your own code from here on" : `${why}, so the lesson uses the reference`;
-  return { whose, sentence: `${catalogued(slug).title}: ${what}.`, module: (await load(whose)) as Module };
+  const module = await forLibrary(slug, await load(whose));
+  return { whose, sentence: `${catalogued(slug).title}: ${what}.`, module: module as Module };
+}
+
+/** Makes a solution callable by the library and by lessons, whether it uses the exercise's current names or its former ones. */
+export async function forLibrary(slug: string, module: object): Promise<object> {
+  return withAllNames(anyPort((await loadExercise(slug)).port), module);
 }
 
 /** The reference for lessons to use when a course hides the solution file. @throws RangeError if the judge has none. */

@@ -14,7 +14,8 @@ import {
   withUnixLineEnds,
   type FileLimit,
 } from "../../notebook/files/index.ts";
-import { catalogued } from "../../course/judge/index.ts";
+import { catalogued, inFormerNames, loadExercise, type PortNames } from "../../course/judge/index.ts";
+import { usesFormerNames } from "../grader/prepare/source-text.ts";
 import { courseExercises, solutionFile } from "./folders.ts";
 import { packageRoot } from "./package-root.ts";
 
@@ -70,16 +71,30 @@ export async function linkPackage(folder: string, name = "paxoslab"): Promise<vo
   }
 }
 
-/** Updates each file of an exercise that the learner has not edited to the current version. */
+/**
+ * Updates each file of an exercise that the learner has not edited to the current version. If the solution was begun under the
+ * exercise's former names, the task and the test are rewritten in those, so that the test still runs.
+ */
 export async function updateExercise(slug: string, exercises: string): Promise<void> {
   if (!existsSync(solutionFile(slug, exercises))) return;
   const names = ["README.md", `${slug}.ts`, `${slug}.test.ts`];
   const found = names.filter((name) => existsSync(join(handedOut(slug), name)));
-  const texts = found.map(async (name) => [
-    name,
-    withLocalImports(await readText(join(handedOut(slug), name))),
-  ]);
+  const port = await portIfFormer(slug, solutionFile(slug, exercises));
+  const texts = found.map(async (name) => {
+    const text = withLocalImports(await readText(join(handedOut(slug), name)));
+    if (port === null) return [name, text];
+    const code = name === "README.md" ? /`[^`\n]+`/g : /.+/g;
+    return [name, text.replaceAll(code, (part) => inFormerNames(port, part))];
+  });
   await updateUntouched(join(exercises, slug), Object.fromEntries(await Promise.all(texts)));
+}
+
+/** The exercise's port if this solution has been edited and uses its former names, and otherwise null. */
+async function portIfFormer(slug: string, file: string): Promise<PortNames | null> {
+  const text = await readText(file).catch(() => null);
+  if (text === null || catalogued(slug).packed !== undefined || (await isUntouched(slug, file))) return null;
+  const { port } = await loadExercise(slug);
+  return usesFormerNames(port, text) ? port : null;
 }
 
 /** The alias `#exercise` exists only in the package, so the learner's copy of a test imports the file beside it. */

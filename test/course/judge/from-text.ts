@@ -6,6 +6,7 @@ import {
   anyPort,
   judge,
   Misbehaviour,
+  withFormerFeedback,
   type AnyExercise,
   type AnyPort,
   type JudgeOptions,
@@ -27,7 +28,7 @@ export async function judgedText(
   const port = anyPort(exercise.port);
   const prepared = prepareSubmission(text, port);
   if (prepared.kind === "fault") throw new Error(prepared.fault.sentence);
-  const { script, outside } = prepared;
+  const { script, outside, hasFormerNames } = prepared;
   const limits = limitsOf(exercise);
   const open = await openerOf(port, script);
   // The first question loads the module, so that a failure to load becomes a part of the verdict.
@@ -37,7 +38,8 @@ export async function judgedText(
       parseAnswer((current ??= open()).ask(JSON.stringify(question)), question.call, limits.answer),
     restart: () => void (current = null),
   };
-  return judge(exercise, withQuestionLimit(subject, limits), { ...options, outside });
+  const worded = hasFormerNames ? withFormerFeedback(exercise) : exercise;
+  return judge(worded, withQuestionLimit(subject, limits), { ...options, outside });
 }
 
 async function openerOf(port: AnyPort, script: string): Promise<() => Responder> {
@@ -66,10 +68,8 @@ export async function pasteProblem(
   const port = anyPort(exercise.port);
   const quoted = calls.find((line) => line.startsWith("// returned: "))?.slice("// returned: ".length);
   const isComplete = quoted !== undefined && !quoted.endsWith(" …");
-  const prepared = prepareSubmission(
-    [text, ...calls, isComplete ? `console.log(${quoted});` : ""].join("\n"),
-    port,
-  );
+  const logQuoted = `import * as library from "paxoslab/core"; ((core) => console.log(${quoted}))(library);`;
+  const prepared = prepareSubmission([text, ...calls, isComplete ? logQuoted : ""].join("\n"), port);
   if (prepared.kind === "fault") return prepared.fault.sentence;
   const open = await openerOf(port, prepared.script);
   const { log } = console;

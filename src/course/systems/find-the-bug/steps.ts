@@ -83,6 +83,8 @@ function nodeNamed(text: string, names: readonly string[]): NodeId {
   const normalise = (name: string): string => name.toLowerCase().replace(/^the\s+/, "");
   const node = names.findIndex((name) => normalise(name).startsWith(normalise(text)));
   if (node !== -1) return node;
+  // Schedules written for release 0.4.0 call the learner "the clerk".
+  if ("clerk".startsWith(normalise(text))) return nodeNamed("the learner", names);
   throw new StepError(`unknown node “${text}”; expected ${formatList(names, "or")}`);
 }
 

@@ -25,7 +25,7 @@ const suspect = (name: SuspectName, roles: Partial<Roles<string>>, crashes = 0):
   name,
   model: {
     protocol: singleDecree({ quorums, learners: [learner], roles }),
-    nodes: ["Bandra", "Kurla", "Andheri", "the clerk"],
+    nodes: ["Bandra", "Kurla", "Andheri", "the learner"],
     listeners: [learner],
     requests: acceptors.map((node) => ({ node, request: { kind: "propose", value: values[node]! } })),
     properties: singleDecreeSafety(quorums),

@@ -31,6 +31,7 @@ import {
 import { projectOf, projectServers, serverIn } from "../../protocol-file/exported-server.ts";
 import { FileError, importFile, type Exported, isExecute, isProtocol } from "../../protocol-file/import.ts";
 import { judgesOf, serversOf, type Servers } from "../../protocol-file/servers.ts";
+import { forLibrary } from "../../study/notebook-check.ts";
 import { isUntouched } from "../../study/stubs.ts";
 import type { ProtocolSource, ServiceName } from "./messages.ts";
 
@@ -157,7 +158,7 @@ async function loadSolutions(folder: string): Promise<Solutions> {
   for (const slug of exercises) {
     const file = join(folder, slug, `${slug}.ts`);
     if (!existsSync(file) || (await isUntouched(slug, file))) continue;
-    modules.set(slug, await importFile(file));
+    modules.set(slug, (await forLibrary(slug, await importFile(file))) as Exported);
   }
   if (modules.size === 0) {
     throw new FileError(
@@ -181,7 +182,11 @@ async function loadSolutions(folder: string): Promise<Solutions> {
         proposer: (functionOf("proposer", "proposerRole") as () => ProposerRole<AnyValue>)(),
       }),
       ...(modules.has("leader") && {
-        leader: exported<LeaderPart>("leader", ["agenda", "asksFrom", "reports"]),
+        leader: {
+          agenda: functionOf("leader", "valuesToPropose"),
+          asksFrom: functionOf("leader", "firstSlotToPrepare"),
+          reports: functionOf("leader", "reports"),
+        } as LeaderPart,
       }),
       ...(modules.has("replica") && {
         replica: exported<ReplicaPart>("replica", ["initial", "onChosen", "onAsked"]),

@@ -1,6 +1,6 @@
 /**
  * Course files and stored reports refer to an exercise's checks by name, and the names have changed since release 0.2.0.
- * released-checks.json lists the names of that release.
+ * released-checks.json lists the names of that release, and under `nameIn040` each name of release 0.4.0 that has changed since.
  *
  * Invariant: a check keeps its position and its points when it is renamed, so the position links its two names.
  */
@@ -11,6 +11,7 @@ interface Check {
   readonly name: string;
   readonly points: number;
   readonly isRun?: boolean;
+  readonly nameIn040?: string;
 }
 
 const released: ReadonlyMap<string, readonly Check[]> = new Map(Object.entries(table));
@@ -18,6 +19,12 @@ const released: ReadonlyMap<string, readonly Check[]> = new Map(Object.entries(t
 /** An exercise's checks in release 0.2.0, or its current checks if that release lacked the exercise, as for a custom one. */
 const releasedChecks = (exercise: string): readonly Check[] =>
   released.get(exercise) ?? loadedExercise(exercise).cases;
+
+const checksIn040 = (exercise: string): readonly Check[] =>
+  loadedExercise(exercise).cases.map(({ name, points }, index) => ({
+    name: released.get(exercise)?.[index]?.nameIn040 ?? name,
+    points,
+  }));
 
 /** Returns the weight of each check of a verdict. */
 export type Weigher = (cases: readonly CaseResult[]) => readonly number[];
@@ -33,21 +40,23 @@ export function weigherFor(exercise: string, written: ReadonlyMap<string, number
   if (!weights.some((weight) => weight > 0))
     throw new RangeError(`weights of ${exercise}: at least one check must count.`);
   return (cases) => {
-    const isCurrent = cases.every(({ name }, index) => name === current[index]?.name);
-    const names = (isCurrent ? current : releasedChecks(exercise)).map(({ name }) => name);
+    const fits = (checks: readonly Check[]): boolean =>
+      cases.every(({ name }, index) => name === checks[index]?.name);
+    const checks = [current, checksIn040(exercise)].find(fits) ?? releasedChecks(exercise);
+    const names = checks.map(({ name }) => name);
     // A check that only an even older release had keeps its own points.
     return cases.map(({ name, of }) => weights[names.indexOf(name)] ?? of);
   };
 }
 
 /**
- * Finds the check whose name contains `part`. The names of release 0.2.0 are tried first, so that an existing course file
+ * Finds the check whose name contains `part`. The released names are tried first, so that an existing course file
  * keeps its meaning.
  */
 function indexOfCheck(part: string, exercise: string): number {
   const { cases } = loadedExercise(exercise);
   const [before, now] = [matches(part, releasedChecks(exercise)), matches(part, cases)];
-  const unique = [before, now].find((indices) => indices.length === 1);
+  const unique = [before, matches(part, checksIn040(exercise)), now].find((indices) => indices.length === 1);
   if (unique !== undefined) return unique[0]!;
   const candidates = now.length > 0 ? now : before;
   const listed = cases.filter((_, index) => candidates.length === 0 || candidates.includes(index));

@@ -6,7 +6,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { catalogue, loadExercise } from "../../../course/judge/index.ts";
 import type { SubmissionTime } from "../class/schema.ts";
-import { declares } from "../prepare/source-text.ts";
+import { declaresExports } from "../prepare/source-text.ts";
 import { asUnreadable, isSkipped, maxSourceBytes, textOf, type Entry, type Text } from "./entry.ts";
 import { isNotebook, isWebPage, solutionNameOf } from "./naming.ts";
 import { readNotebook, solutionInNotebooks } from "./notebook.ts";
@@ -86,9 +86,8 @@ async function examineText(entry: Entry, slugs: readonly string[]): Promise<Exam
   const explained = named === undefined ? [] : (await loadExercise(named)).port.exports;
   const solutions = new Map<string, string>();
   for (const slug of slugs) {
-    const { exports } = (await loadExercise(slug)).port;
-    const fits =
-      exports.every((name) => declares(name)(text)) && exports.some((name) => !explained.includes(name));
+    const { port } = await loadExercise(slug);
+    const fits = declaresExports(port, text) && port.exports.some((name) => !explained.includes(name));
     if (slug === named || fits) solutions.set(slug, text);
   }
   return { solutions, sha256: file?.sha256 };

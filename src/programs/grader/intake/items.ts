@@ -2,7 +2,7 @@
 import { readdir, stat } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { loadExercise } from "../../../course/judge/index.ts";
-import { declares } from "../prepare/source-text.ts";
+import { declaresExports } from "../prepare/source-text.ts";
 import { contentsOf, type Part, unpackedName } from "./contents.ts";
 import { IntakeProblem, isSkipped } from "./entry.ts";
 import {
@@ -227,8 +227,7 @@ async function inFile(item: Item, slugs: readonly string[]): Promise<Solution | 
     if (handedIn.kind === "nothing") continue;
     const { exercise } = handedIn;
     const { port } = await loadExercise(exercise);
-    const isSolved =
-      handedIn.kind === "text" && port.exports.every((exported) => declares(exported)(handedIn.text));
+    const isSolved = handedIn.kind === "text" && declaresExports(port, handedIn.text);
     if (named !== null || isSolved) exercises.push(exercise);
     isTemplate ||= handedIn.kind === "text" && isUnfinished(handedIn.text);
   }

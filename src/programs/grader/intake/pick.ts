@@ -3,7 +3,7 @@ import { loadExercise } from "../../../course/judge/index.ts";
 import { IntakeProblem, type Entry, textOf, type Text } from "./entry.ts";
 import { isHandInOf } from "./hand-in.ts";
 import { isNotebook, isSource, solutionNameOf, ownerOf } from "./naming.ts";
-import { declares } from "../prepare/source-text.ts";
+import { declaresExports } from "../prepare/source-text.ts";
 
 /** The folders in a checkout of the course that do not contain the student's work. */
 export const courseFolders: ReadonlySet<string> = new Set([
@@ -185,8 +185,7 @@ export async function pickByContent(
   const { port } = await loadExercise(slug);
   for (const entry of programs) {
     const found = await textOf(entry).catch(() => null);
-    if (found !== null && port.exports.every((name) => declares(name)(found.text)))
-      return withGuessNote(slug, entry, found);
+    if (found !== null && declaresExports(port, found.text)) return withGuessNote(slug, entry, found);
   }
   return null;
 }

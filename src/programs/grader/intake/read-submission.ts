@@ -11,7 +11,7 @@ import {
 } from "./entry.ts";
 import type { SubmissionTime } from "../class/schema.ts";
 import { isNotebook, isWebPage, solutionNameOf } from "./naming.ts";
-import { declares } from "../prepare/source-text.ts";
+import { declaresExports } from "../prepare/source-text.ts";
 import { solutionInNotebooks, tagOf } from "./notebook.ts";
 import { pick, pickByContent, withoutCourseFiles } from "./pick.ts";
 import { takeInventory, unusedFiles, type InventoryFile, type UnusedFile } from "./inventory.ts";
@@ -192,7 +192,7 @@ async function inWebPages(slug: string, entries: readonly Entry[]): Promise<Text
     const page = await textOf(entry).catch(() => null);
     if (page === null) continue;
     const text = plainText(page.text);
-    if (port.exports.every((name) => declares(name)(text)))
+    if (declaresExports(port, text))
       return {
         ...page,
         text,

@@ -4,6 +4,7 @@ import { parseSync, Visitor, type Program } from "oxc-parser";
 import { transform } from "sucrase";
 import {
   allowedImports,
+  formerExports,
   importRule,
   type AnyPort,
   type Fault,
@@ -11,13 +12,13 @@ import {
 } from "../../../course/judge/index.ts";
 import { defaultLimits } from "../limits.ts";
 import { escapeAnalysis } from "./closures.ts";
-import { unwrapPasted, findTypographicMark } from "./source-text.ts";
+import { exportsFor, findTypographicMark, unwrapPasted, usesFormerNames } from "./source-text.ts";
 import { scriptOf } from "./script.ts";
 import type * as Ast from "oxc-parser";
 import { findConflictMarker } from "../../../text/index.ts";
 
 /** What an exercise expects of a submission's source. */
-export type SourceRules = Pick<AnyPort, "file" | "exports" | "provides" | "solvedBy">;
+export type SourceRules = Pick<AnyPort, "file" | "exports" | "formerNames" | "provides" | "solvedBy">;
 
 /** A script that evaluates to the submission's loader (see `inside/answering.ts`), or the reason why there is none. */
 export type Prepared =
@@ -26,6 +27,8 @@ export type Prepared =
       readonly script: string;
       /** The variables in which the submission may keep state between calls. */
       readonly outside: readonly string[];
+      /** Whether the feedback has to use the exercise's former names. */
+      readonly hasFormerNames: boolean;
     }
   | { readonly kind: "fault"; readonly fault: Fault };
 
@@ -60,7 +63,8 @@ function compile(
   change: (script: string) => string,
 ): Prepared {
   // Some editors write a byte order mark.
-  const text = unwrapPasted(source.replace(/^\uFEFF/, "").replace(/^#!.*/, ""), port.exports);
+  const pasted = source.replace(/^\uFEFF/, "").replace(/^#!.*/, "");
+  const text = unwrapPasted(pasted, exportsFor(port, pasted));
   if (text.length > defaultLimits.text) {
     return fault(`${file} has ${text.length} characters, but the limit is ${defaultLimits.text}.`);
   }
@@ -97,8 +101,9 @@ function compile(
   return problem === null
     ? {
         kind: "prepared",
-        script: scriptOf(change(stripped), port.exports),
+        script: scriptOf(change(stripped), [...new Set([...port.exports, ...formerExports(port)])]),
         outside: statefulVariables(program),
+        hasFormerNames: usesFormerNames(port, stripped),
       }
     : fault(`${file} ${problem}`);
 }

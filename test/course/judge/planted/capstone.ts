@@ -3,8 +3,8 @@ import { reference } from "../../../../src/course/judge/exercises/capstone/mutan
 
 export const planted = variationsOf(reference, {
   "proposes two commands of its clients at most": {
-    proposals: (campaign, first, own, agenda) =>
-      reference.proposals(campaign, first, own.slice(0, 2), agenda),
+    proposals: (campaign, first, own, valuesToPropose) =>
+      reference.proposals(campaign, first, own.slice(0, 2), valuesToPropose),
   },
   "executes at most 16 values after a crash": {
     recovered(disk) {
@@ -12,20 +12,20 @@ export const planted = variationsOf(reference, {
       return { ...rest, replay: replay.slice(0, 16) };
     },
   },
-  "passes only the first three promises to the agenda": {
-    proposals: ({ slot, promises }, first, own, agenda) =>
-      reference.proposals({ slot, promises: promises.slice(0, 3) }, first, own, agenda),
+  "passes only the first three promises to the valuesToPropose": {
+    proposals: ({ slot, promises }, first, own, valuesToPropose) =>
+      reference.proposals({ slot, promises: promises.slice(0, 3) }, first, own, valuesToPropose),
   },
 });
 
 export const contrived = variationsOf(reference, {
   "drops the promise of node 0": {
-    proposals: (campaign, first, own, agenda) =>
+    proposals: (campaign, first, own, valuesToPropose) =>
       reference.proposals(
         { ...campaign, promises: campaign.promises.filter(({ node }) => node !== 0) },
         first,
         own,
-        agenda,
+        valuesToPropose,
       ),
   },
 });

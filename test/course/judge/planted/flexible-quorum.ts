@@ -22,13 +22,13 @@ export const planted = variationsOf(reference, {
   },
   "keeps quorums in masks of 32 bits": {
     ...gaps((asked, other) => (maskOf(asked) & maskOf(other)) === 0),
-    goesOn: (quorums, down) => quorums.some((quorum) => (maskOf(quorum) & maskOf(down)) === 0),
+    isAvailable: (quorums, down) => quorums.some((quorum) => (maskOf(quorum) & maskOf(down)) === 0),
   },
   "searches for ids in a string": gaps(
     (asked, other) => !asked.some((node) => other.join().includes(String(node))),
   ),
   "goes on only with one of the first four quorums": {
-    goesOn: (quorums, down) => reference.goesOn(quorums.slice(0, 4), down),
+    isAvailable: (quorums, down) => reference.isAvailable(quorums.slice(0, 4), down),
   },
   "tries at most three silent acceptors": {
     tolerates: (quorums) => Math.min(2, reference.tolerates(quorums)),
@@ -56,7 +56,7 @@ export const planted = variationsOf(reference, {
     phase2: phase2.slice(0, Math.max(1, phase2.length - 1)),
   })),
   "goes on while fewer are down than there are quorums": {
-    goesOn: (quorums, down) => down.length < quorums.length,
+    isAvailable: (quorums, down) => down.length < quorums.length,
   },
   "counts disjoint quorums, and tolerates one crash fewer": {
     tolerates(quorums) {

@@ -36,15 +36,15 @@ export const contrived = variationsOf(reference, {
     return values;
   }),
   "drops its own commands of clients that have a command in a reported slot": {
-    agenda: (promises, from, own) => {
-      const reported = reference.agenda(promises, from, []);
+    valuesToPropose: (promises, from, own) => {
+      const reported = reference.valuesToPropose(promises, from, []);
       const clients = reported.flatMap(commandsIn).map(({ client }) => client);
       return [...reported, ...ownSlots(own.filter(({ client }) => !clients.includes(client)))];
     },
   },
   "drops its own commands that have the same content as a reported one": {
-    agenda: (promises, from, own) => {
-      const reported = reference.agenda(promises, from, []);
+    valuesToPropose: (promises, from, own) => {
+      const reported = reference.valuesToPropose(promises, from, []);
       const texts = reported.flatMap(commandsIn).map(({ command }) => command);
       return [...reported, ...ownSlots(own.filter(({ command }) => !texts.includes(command)))];
     },

@@ -3,8 +3,8 @@ import { reference } from "../../../../src/course/judge/exercises/reconfiguratio
 
 export const planted = variationsOf(reference, {
   "limits the window to 32 slots": { inForceFrom: (slot, window) => slot + Math.min(window, 32) },
-  "looks at the first five tenures": {
-    governs: (tenures, slot) => reference.governs(tenures.slice(0, 5), slot),
+  "looks at the first five configurations": {
+    configurationAt: (configurations, slot) => reference.configurationAt(configurations.slice(0, 5), slot),
   },
   "keeps the members in a 32-bit mask": {
     hasVote: (node, { acceptors }) => acceptors.some((member) => member % 32 === node % 32),

@@ -1,6 +1,5 @@
-import { soundBatching as reference } from "../../../../src/protocols/leaderless-log/index.ts";
 import { variationsOf } from "../../../../src/course/judge/exercise.ts";
-import { losing, eligible } from "../../../../src/course/judge/exercises/batcher/mutants.ts";
+import { reference, losing, eligible } from "../../../../src/course/judge/exercises/batcher/mutants.ts";
 
 /** Correct solutions that differ from the reference. */
 export const variants = variationsOf(reference, {
@@ -16,11 +15,12 @@ export const variants = variationsOf(reference, {
     return line;
   }),
   "tests the delay on the oldest command only": {
-    nextBatch: (desk) => {
-      const [oldest] = eligible(desk);
-      if (oldest === undefined || desk.underWay.length >= desk.window) return [];
-      const isTime = oldest.askedAt + desk.delay <= desk.now || eligible(desk).length >= desk.size;
-      return isTime ? eligible(desk).slice(0, desk.size) : [];
+    nextBatch: (proposer) => {
+      const [oldest] = eligible(proposer);
+      if (oldest === undefined || proposer.inFlight.length >= proposer.window) return [];
+      const isTime =
+        oldest.askedAt + proposer.delay <= proposer.now || eligible(proposer).length >= proposer.size;
+      return isTime ? eligible(proposer).slice(0, proposer.size) : [];
     },
   },
 });

@@ -6,12 +6,12 @@ import { reference, groups } from "../../../../src/course/judge/exercises/byzant
 /** Correct solutions that differ from the reference. */
 export const variants = variationsOf(reference, {
   "tries one size after the other": {
-    mostFaults(count) {
+    maxFaults(count) {
       let faults = 0;
       while (3 * (faults + 1) < count) faults++;
       return faults;
     },
-    leastQuorum(count, faults) {
+    smallestQuorum(count, faults) {
       for (let size = 1; size <= count - faults; size++) if (2 * size - count > faults) return size;
       return null;
     },

@@ -6,7 +6,7 @@ import { reference } from "../../../../src/course/judge/exercises/fast-quorum/mu
 /** Correct solutions that differ from the reference. */
 export const variants = variationsOf(reference, {
   "tries one size after the other": {
-    leastFast(count, phase1) {
+    smallestFast(count, phase1) {
       let fast = 1;
       while (count - phase1 + 2 * (count - fast) >= count) fast++;
       return fast;
@@ -31,13 +31,13 @@ export const variants = variationsOf(reference, {
     },
   },
   "takes off what may be missing": {
-    leastFast: (count, phase1) => count - Math.ceil(phase1 / 2) + 1,
+    smallestFast: (count, phase1) => count - Math.ceil(phase1 / 2) + 1,
   },
   "rounds up from one more": {
-    leastFast: (count, phase1) => Math.ceil((2 * count - phase1 + 1) / 2),
+    smallestFast: (count, phase1) => Math.ceil((2 * count - phase1 + 1) / 2),
   },
   "goes down from everybody as long as it is safe": {
-    leastFast(count, phase1) {
+    smallestFast(count, phase1) {
       let fast = count;
       while (fast > 1 && reference.areSafe(count, { phase1, classic: count, fast: fast - 1 })) fast--;
       return fast;
@@ -45,7 +45,7 @@ export const variants = variationsOf(reference, {
   },
   "asks its own functions whether sizes are safe": {
     areSafe: (count, { phase1, classic, fast }) =>
-      classic >= count - phase1 + 1 && fast >= reference.leastFast(count, phase1),
+      classic >= count - phase1 + 1 && fast >= reference.smallestFast(count, phase1),
   },
   "counts how many are in all three at least": {
     areSafe: (count, { phase1, classic, fast }) =>

@@ -12,10 +12,12 @@ const groups = (among: NodeSet): readonly NodeSet[] =>
 export const variants = variationsOf(reference, {
   "tries one group after the other, and one size after the other": {
     tolerates(quorums) {
-      const fatal = groups([...new Set(quorums.flat())]).find((down) => !reference.goesOn(quorums, down));
+      const fatal = groups([...new Set(quorums.flat())]).find(
+        (down) => !reference.isAvailable(quorums, down),
+      );
       return (fatal?.length ?? 0) - 1;
     },
-    leastPhase2(count, phase1) {
+    smallestPhase2(count, phase1) {
       let phase2 = 1;
       while (!reference.areSafe(count, { phase1, phase2 })) phase2++;
       return phase2;
@@ -48,7 +50,7 @@ export const variants = variationsOf(reference, {
   },
   "looks whether phase 2 fits among those whom phase 1 leaves out": {
     areSafe: (count, { phase1, phase2 }) => !(count - phase1 >= phase2),
-    leastPhase2: (count, phase1) => Math.max(1, 1 + (count - phase1)),
+    smallestPhase2: (count, phase1) => Math.max(1, 1 + (count - phase1)),
   },
   "counts how many two quorums share at least": {
     areSafe: (count, { phase1, phase2 }) => Math.max(0, phase1 + phase2 - count) >= 1,
@@ -76,7 +78,7 @@ export const variants = variationsOf(reference, {
     },
   },
   "strikes all who are down, and looks for a quorum that has lost nobody": {
-    goesOn(quorums, down) {
+    isAvailable(quorums, down) {
       const gone = new Set(down);
       return quorums.map((quorum) => quorum.filter((node) => !gone.has(node))).some(isSameSize(quorums));
     },
@@ -85,7 +87,7 @@ export const variants = variationsOf(reference, {
     tolerates(quorums) {
       const all = groups([...new Set(quorums.flat())]);
       let most = 0;
-      while (all.every((down) => down.length !== most + 1 || reference.goesOn(quorums, down))) most++;
+      while (all.every((down) => down.length !== most + 1 || reference.isAvailable(quorums, down))) most++;
       return most;
     },
   },

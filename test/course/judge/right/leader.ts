@@ -9,7 +9,7 @@ export const variants = variationsOf(reference, {
     reports: (state, from) => reference.reports(state, from).toReversed(),
   },
   "sorts all reports and lets the higher ones overwrite the lower ones": {
-    agenda: (promises, from, own) => {
+    valuesToPropose: (promises, from, own) => {
       const values: Value<string>[] = [];
       const inOrder = promises.flat().toSorted((a, b) => (isAbove(a.ballot, b.ballot) ? 1 : -1));
       for (const { slot, value } of inOrder) {
@@ -19,8 +19,8 @@ export const variants = variationsOf(reference, {
       return [...values, ...ownSlots(own)];
     },
   },
-  "builds the agenda backwards": {
-    agenda: (promises, from, own) => {
+  "builds the list backwards": {
+    valuesToPropose: (promises, from, own) => {
       const all = promises.flat();
       const last = all.reduce((most, { slot }) => Math.max(most, slot), from - 1);
       const values: Value<string>[] = ownSlots(own).toReversed();
@@ -31,7 +31,7 @@ export const variants = variationsOf(reference, {
     },
   },
   "merges the promises one by one": {
-    agenda: (promises, from, own) => {
+    valuesToPropose: (promises, from, own) => {
       const merged = promises.reduce<readonly SlotProposal<string>[]>(
         (best, promise) => [
           ...best.filter((report) => !promise.some((other) => isBetter(other, report))),
@@ -39,11 +39,11 @@ export const variants = variationsOf(reference, {
         ],
         [],
       );
-      return reference.agenda([merged], from, own);
+      return reference.valuesToPropose([merged], from, own);
     },
   },
   "keeps the best reports in an object, by slots as text": {
-    agenda: (promises, from, own) => {
+    valuesToPropose: (promises, from, own) => {
       const best: Record<string, SlotProposal<string>> = {};
       for (const report of promises.flat()) {
         const known = best[report.slot];
@@ -56,7 +56,7 @@ export const variants = variationsOf(reference, {
     },
   },
   "settles the first slot, and then the others in the same way": {
-    agenda: function settle(promises, from, own): readonly Value<string>[] {
+    valuesToPropose: function settle(promises, from, own): readonly Value<string>[] {
       const rest = promises.flat().filter(({ slot }) => slot >= from);
       if (rest.length === 0) return ownSlots(own);
       const value = highest(rest.filter(({ slot }) => slot === from)) ?? { kind: "no-op" as const };
@@ -64,7 +64,7 @@ export const variants = variationsOf(reference, {
     },
   },
   "begins with no-ops everywhere, and puts what is reported over them": {
-    agenda: (promises, from, own) => {
+    valuesToPropose: (promises, from, own) => {
       const reported = promises.flat().filter(({ slot }) => slot >= from);
       const end = reported.reduce((most, { slot }) => Math.max(most, slot + 1), from);
       const values = Array.from({ length: end - from }, (): Value<string> => ({ kind: "no-op" }));
@@ -74,9 +74,9 @@ export const variants = variationsOf(reference, {
     },
   },
   "gives no-ops an empty list of commands": {
-    agenda: (promises, from, own) =>
+    valuesToPropose: (promises, from, own) =>
       reference
-        .agenda(promises, from, own)
+        .valuesToPropose(promises, from, own)
         .map((value) => (value.kind === "no-op" ? { ...value, commands: [] } : value)),
   },
   "adds its node id and its promise to each report": {

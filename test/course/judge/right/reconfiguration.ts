@@ -4,21 +4,22 @@ import { quorumsAt, reference } from "../../../../src/course/judge/exercises/rec
 /** Correct solutions that differ from the reference. */
 export const variants = variationsOf(reference, {
   "asks the newest members first": {
-    asksWhom: (tenures, from, quorumsOf) => reference.asksWhom(tenures, from, quorumsOf).toReversed(),
+    prepareRecipients: (configurations, from, quorumsOf) =>
+      reference.prepareRecipients(configurations, from, quorumsOf).toReversed(),
   },
-  "goes through the tenures until one begins too late": {
-    governs: (tenures, slot) => {
-      let inCharge = tenures[0]!;
-      for (const tenure of tenures) {
-        if (tenure.from > slot) break;
-        inCharge = tenure;
+  "goes through the configurations until one begins too late": {
+    configurationAt: (configurations, slot) => {
+      let inCharge = configurations[0]!;
+      for (const configuration of configurations) {
+        if (configuration.from > slot) break;
+        inCharge = configuration;
       }
       return { ...inCharge };
     },
   },
   "goes through the members, not through the promises": {
-    mayPropose: (tenures, slot, promises, quorumsOf) => {
-      const quorums = quorumsAt(tenures, slot, quorumsOf);
+    mayPropose: (configurations, slot, promises, quorumsOf) => {
+      const quorums = quorumsAt(configurations, slot, quorumsOf);
       return quorums.isPhase1Quorum(
         quorums.acceptors.filter((node) => promises.includes(node)).toSorted((a, b) => a - b),
       );

@@ -1,19 +1,20 @@
 import { isAbove, itemsFrom } from "../../../../src/protocols/core/index.ts";
 import type { SlotProposal, Value } from "../../../../src/protocols/multi-paxos/index.ts";
-import { reference, type LeaderModule } from "../../../../src/course/judge/exercises/leader/mutants.ts";
+import { reference } from "../../../../src/course/judge/exercises/leader/mutants.ts";
+import type { LeaderModule } from "../../../../src/course/judge/exercises/leader/port.ts";
 import type { WrongTry } from "./tries.ts";
 
-const ownSlots = (own: Parameters<LeaderModule["agenda"]>[2]): readonly Value<string>[] =>
+const ownSlots = (own: Parameters<LeaderModule["valuesToPropose"]>[2]): readonly Value<string>[] =>
   own.map((command) => ({ kind: "commands", commands: [command] }));
 
 type Reports = readonly SlotProposal<string>[];
 
-/** An agenda by the hints: what it takes of the reports for one slot, and what goes into a gap. */
-const agenda =
+/** A leader by the hints: what it takes of the reports for one slot, and what goes into a gap. */
+const valuesToPropose =
   (
     pick: (reports: Reports) => Value<string> | undefined,
     gap: Value<string> | null,
-  ): LeaderModule["agenda"] =>
+  ): LeaderModule["valuesToPropose"] =>
   (promises, from, own) => {
     const all = promises.flat();
     const last = Math.max(from - 1, ...all.map(({ slot }) => slot));
@@ -33,19 +34,22 @@ const noOp: Value<string> = { kind: "no-op" };
 export const tries: readonly WrongTry<LeaderModule>[] = [
   {
     name: "takes the first report of each slot",
-    module: { ...reference, agenda: agenda((reports) => reports[0]?.value, noOp) },
+    module: { ...reference, valuesToPropose: valuesToPropose((reports) => reports[0]?.value, noOp) },
     causes: ["proposes the value with the highest reported ballot"],
   },
   {
     name: "leaves out the gaps",
-    module: { ...reference, agenda: agenda(highest, null) },
+    module: { ...reference, valuesToPropose: valuesToPropose(highest, null) },
     causes: ["fills every gap with a no-op"],
   },
   {
     name: "adopts only what two report",
     module: {
       ...reference,
-      agenda: agenda((reports) => (reports.length > 1 ? highest(reports) : undefined), noOp),
+      valuesToPropose: valuesToPropose(
+        (reports) => (reports.length > 1 ? highest(reports) : undefined),
+        noOp,
+      ),
     },
     causes: ["proposes the value with the highest reported ballot"],
   },
@@ -53,7 +57,7 @@ export const tries: readonly WrongTry<LeaderModule>[] = [
     name: "reports what comes after the slot, and asks after its log",
     module: {
       ...reference,
-      asksFrom: ({ log }) => Math.max(0, ...itemsFrom(log, 0).map(({ index }) => index + 1)),
+      firstSlotToPrepare: ({ log }) => Math.max(0, ...itemsFrom(log, 0).map(({ index }) => index + 1)),
       reports: (state, from) => reference.reports(state, from + 1),
     },
     causes: [

@@ -3,15 +3,15 @@ import type { WrongTry } from "./tries.ts";
 
 /** A whole file by the hints: functions use each other, so that one mistake reaches several. */
 function lease(ideas: Partial<LeaseModule>): LeaseModule {
-  const isLoyal: LeaseModule["isLoyal"] =
-    ideas.isLoyal ??
+  const mustRefuse: LeaseModule["mustRefuse"] =
+    ideas.mustRefuse ??
     ((role, candidate) =>
       role.kind === "leading" ||
-      (role.kind === "following" && role.isPatient && role.leader?.node !== candidate));
+      (role.kind === "following" && role.isTimerRunning && role.leader?.node !== candidate));
   const leaseFrom = ideas.leaseFrom ?? ((sentAt) => sentAt);
   const leaseLength =
     ideas.leaseLength ??
-    (({ patience, clockDrift }) => Math.floor((patience * (1 - clockDrift)) / (1 + clockDrift)) - 1);
+    (({ timeout, clockDrift }) => Math.floor((timeout * (1 - clockDrift)) / (1 + clockDrift)) - 1);
   const leaseUntil: LeaseModule["leaseUntil"] =
     ideas.leaseUntil ??
     ((answers, quorums, terms) => {
@@ -20,10 +20,10 @@ function lease(ideas: Partial<LeaseModule>): LeaseModule {
         .map(({ node, sentAt, answeredAt }) => ({ node, since: leaseFrom(sentAt, answeredAt) }))
         .toSorted((a, b) => b.since - a.since);
       for (const [nth, { since }] of latest.entries()) {
-        const loyal = [...new Set(latest.slice(0, nth + 1).map(({ node }) => node))].toSorted(
+        const refusing = [...new Set(latest.slice(0, nth + 1).map(({ node }) => node))].toSorted(
           (a, b) => a - b,
         );
-        if (quorums.isPhase2Quorum(loyal)) return since + leaseLength(terms);
+        if (quorums.isPhase2Quorum(refusing)) return since + leaseLength(terms);
       }
       return null;
     });
@@ -32,10 +32,10 @@ function lease(ideas: Partial<LeaseModule>): LeaseModule {
     (({ role, replica }, now) =>
       role.kind === "leading" &&
       role.lease !== null &&
-      role.prepared >= replica.tenures[0]!.number &&
+      role.prepared >= replica.configurations[0]!.number &&
       replica.next >= role.lease.servesFrom &&
       now < role.lease.until);
-  return { isLoyal, leaseFrom, leaseLength, leaseUntil, mayServe };
+  return { mustRefuse, leaseFrom, leaseLength, leaseUntil, mayServe };
 }
 
 export const tries: readonly WrongTry<LeaseModule>[] = [
@@ -46,12 +46,12 @@ export const tries: readonly WrongTry<LeaseModule>[] = [
   },
   {
     name: "believes that clocks are right",
-    module: lease({ leaseLength: ({ patience }) => patience }),
+    module: lease({ leaseLength: ({ timeout }) => timeout }),
     causes: ["keeps the lease safe when the leader's clock is slow and a follower's is fast"],
   },
   {
     name: "takes the drift off once",
-    module: lease({ leaseLength: ({ patience, clockDrift }) => Math.floor(patience * (1 - clockDrift)) }),
+    module: lease({ leaseLength: ({ timeout, clockDrift }) => Math.floor(timeout * (1 - clockDrift)) }),
     causes: ["keeps the lease safe when the leader's clock is slow and a follower's is fast"],
   },
   {
@@ -62,12 +62,12 @@ export const tries: readonly WrongTry<LeaseModule>[] = [
     causes: ["serves no read before its replica is up to date"],
   },
   {
-    name: "is loyal to its leader only, also when its patience is over",
+    name: "is refusing to its leader only, also when its timeout is over",
     module: lease({
-      isLoyal: (role, candidate) =>
+      mustRefuse: (role, candidate) =>
         role.kind === "leading" || (role.kind === "following" && role.leader?.node !== candidate),
     }),
-    causes: ["may promise to its own leader, and to anybody once it is no longer loyal"],
+    causes: ["may promise to its own leader, and to anybody once it is no longer refusing"],
   },
   {
     name: "takes the last answer, whoever gave it",
@@ -76,9 +76,9 @@ export const tries: readonly WrongTry<LeaseModule>[] = [
         const last = answers.at(-1);
         return last === undefined
           ? null
-          : last.sentAt + Math.floor((terms.patience * (1 - terms.clockDrift)) / (1 + terms.clockDrift)) - 1;
+          : last.sentAt + Math.floor((terms.timeout * (1 - terms.clockDrift)) / (1 + terms.clockDrift)) - 1;
       },
     }),
-    causes: ["holds the lease while a majority of the members is loyal"],
+    causes: ["holds the lease while a majority of the members is refusing"],
   },
 ];

@@ -24,6 +24,19 @@ describe.each(Object.entries(released))("the checks of %s", async (slug, before:
   });
 });
 
+it("weigherFor accepts a name of release 0.4.0, in a course file and in a stored report", async () => {
+  const { cases } = await loadExercise("lease");
+  const stored = cases.map((one, index) =>
+    index === 5 ? { ...one, name: "holds the lease while a majority of the members is loyal" } : one,
+  );
+  const then = stored.with(1, {
+    ...cases[1]!,
+    name: "may promise to its own leader, and to anybody once it is no longer loyal",
+  });
+  const weigh = weigherFor("lease", new Map([["no longer loyal", 99]]));
+  expect([cases, then].map((checks) => weigh(resultsOf(checks)).indexOf(99))).toEqual([1, 1]);
+});
+
 it.each([
   ["no current name contains it", "refuses to accept", 6],
   ["it now occurs only in the name of another check", "up", 8],

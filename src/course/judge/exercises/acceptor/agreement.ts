@@ -4,7 +4,6 @@ import { isAbove, nodes, sameBallot, sameData, type Random } from "../../../../p
 import {
   singleDecreePhrases,
   type AcceptorRole,
-  separateRoles,
   type SeparateRoles,
 } from "../../../../protocols/single-decree/index.ts";
 import type { Run } from "../../exercise.ts";
@@ -15,6 +14,7 @@ import { Trial } from "../../trial.ts";
 import { crashPoint, labels, Node, type Labels } from "./histories.ts";
 import type { Proposal } from "./monitor.ts";
 import { withPlayableRun } from "../../playable.ts";
+import { paxosModel } from "../../run-names.ts";
 import type { AcceptorCalls } from "./port.ts";
 
 const names = ["A", "B", "C"];
@@ -213,7 +213,7 @@ const runs = (
 const everyRun =
   (bounds: SeparateRoles, deadMessages?: "kept"): Run<AcceptorCalls> =>
   (module) => {
-    const model = separateRoles({ ...bounds, nacks: "unsaid" }, { acceptor: roleOf(module) });
+    const model = paxosModel({ ...bounds, nacks: "unsaid" }, { acceptor: roleOf(module) });
     return modelCheck({ ...model, ...(deadMessages && { deadMessages }) }, singleDecreePhrases);
   };
 

@@ -1,13 +1,14 @@
 /** Commands and batches for the batcher's suites, and how the feedback describes them. */
 import * as fc from "fast-check";
 import { type Random, type Time } from "../../../../protocols/core/index.ts";
-import type { Batch, Command } from "../../../../protocols/leaderless-log/index.ts";
+import type { Command } from "../../../../protocols/leaderless-log/index.ts";
+import type { Batch } from "./port.ts";
 import { range } from "../../labels.ts";
 
 interface Family {
-  /** The id of the proposer (the "desk") that runs the solution. */
-  readonly desk: number;
-  readonly otherDesk: number;
+  /** The id of the proposer that runs the solution. */
+  readonly proposer: number;
+  readonly otherProposer: number;
   readonly clients: readonly number[];
   /** The number of each client's first command, in the order of `clients`. */
   readonly firstNumbers: readonly number[];
@@ -25,16 +26,28 @@ export function labels(random: Random): Labels {
   const start = 100 * random.integer(1, 8);
   return [
     {
-      desk: 1,
-      otherDesk: 2,
+      proposer: 1,
+      otherProposer: 2,
       clients: range(4).map((nth) => client + nth),
       firstNumbers: [0, 0, 0, 0],
       start,
     },
-    { desk: 0, otherDesk: 1, clients: [10, 0, 1, 9], firstNumbers: [9, 9, 9, 99], start: 997 },
-    { desk: 1, otherDesk: 0, clients: [0, 33, 1, 32], firstNumbers: [0, 3, 0, 1], start: 2 ** 32 - 3 },
-    { desk: 0, otherDesk: 1, clients: [11, 1, 0, 2], firstNumbers: [1, 12, 1, 1], start: 0 },
-    { desk: 1, otherDesk: 257, clients: [1, 257, 513, 769], firstNumbers: [2 ** 32 - 1, 999, 0, 0], start },
+    { proposer: 0, otherProposer: 1, clients: [10, 0, 1, 9], firstNumbers: [9, 9, 9, 99], start: 997 },
+    {
+      proposer: 1,
+      otherProposer: 0,
+      clients: [0, 33, 1, 32],
+      firstNumbers: [0, 3, 0, 1],
+      start: 2 ** 32 - 3,
+    },
+    { proposer: 0, otherProposer: 1, clients: [11, 1, 0, 2], firstNumbers: [1, 12, 1, 1], start: 0 },
+    {
+      proposer: 1,
+      otherProposer: 257,
+      clients: [1, 257, 513, 769],
+      firstNumbers: [2 ** 32 - 1, 999, 0, 0],
+      start,
+    },
   ];
 }
 
@@ -76,7 +89,7 @@ export class Clients {
 
 const outcomes = [
   "won",
-  "other desk",
+  "other proposer",
   "empty",
   "own empty",
   "own earlier",
@@ -92,29 +105,32 @@ export const losses: readonly Outcome[] = outcomes.slice(1);
 
 /**
  * The batch that is chosen in the slot for which `mine` was proposed. If `mine` loses, the winner resembles it as closely as the
- * contract allows: the two share no command, and a winner from the same desk dates from before a restart.
+ * contract allows: the two share no command, and a winner from the same proposer dates from before a restart.
  */
-export function chosenFor(mine: Batch, outcome: Outcome, { otherDesk, firstNumbers }: Family): Batch {
-  const { desk, commands } = mine;
-  // No client of this desk has an id of 1,000 or more.
+export function chosenFor(mine: Batch, outcome: Outcome, { otherProposer, firstNumbers }: Family): Batch {
+  const { proposer, commands } = mine;
+  // No client of this proposer has an id of 1,000 or more.
   const strangers = commands.map((command) => ({ ...command, client: command.client + 1_000 }));
   const own = (others: readonly Command[]): Batch => ({
-    desk,
+    proposer,
     commands: others.map((command, askedAt) => ({ ...command, askedAt })),
   });
   switch (outcome) {
     case "won":
       // It has come over the network, so its keys may be in another order.
-      return { commands: commands.map(({ client, number, askedAt }) => ({ askedAt, number, client })), desk };
-    case "other desk":
-      return { desk: otherDesk, commands: strangers };
+      return {
+        commands: commands.map(({ client, number, askedAt }) => ({ askedAt, number, client })),
+        proposer,
+      };
+    case "other proposer":
+      return { proposer: otherProposer, commands: strangers };
     case "empty":
-      return { desk: otherDesk, commands: [] };
+      return { proposer: otherProposer, commands: [] };
     case "own empty":
       return own([]);
     case "own earlier":
       return {
-        desk,
+        proposer,
         commands: commands.slice(0, Math.min(...firstNumbers)).map((one, number) => ({ ...one, number })),
       };
     case "own others":

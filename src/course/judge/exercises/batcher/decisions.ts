@@ -1,7 +1,7 @@
-/** Single calls of `afterDecision`. The contract determines the answer. */
+/** Single calls of `requeue`. The contract determines the answer. */
 import * as fc from "fast-check";
 import { sameData } from "../../../../protocols/core/index.ts";
-import { soundBatching as reference, type Command } from "../../../../protocols/leaderless-log/index.ts";
+import type { Command } from "../../../../protocols/leaderless-log/index.ts";
 import { generated } from "../../generated.ts";
 import { literal } from "../../literal.ts";
 import type { Trial } from "../../trial.ts";
@@ -16,7 +16,8 @@ import {
   type Labels,
   type Outcome,
 } from "./commands.ts";
-import type { BatcherModule } from "./mutants.ts";
+import { reference } from "./mutants.ts";
+import type { BatcherModule } from "./port.ts";
 import { range } from "../../labels.ts";
 
 interface Input {
@@ -34,7 +35,7 @@ const inputs: fc.Arbitrary<Input> = fc.record({
       size: "max",
     },
   ),
-  outcome: fc.constantFrom<Outcome>("won", "won", "other desk", ...losses),
+  outcome: fc.constantFrom<Outcome>("won", "won", "other proposer", ...losses),
 });
 
 const sent = (...clients: readonly number[]) =>
@@ -46,10 +47,10 @@ const examples: readonly Input[] = [
     ["won" as const, ...losses].map((outcome) => ({ family, commands: sent(0), outcome })),
   ),
   { family: 1, commands: [...sent(0), queued(0)], outcome: "won" },
-  { family: 1, commands: [...sent(0), queued(0)], outcome: "other desk" },
+  { family: 1, commands: [...sent(0), queued(0)], outcome: "other proposer" },
 ];
 
-const large = (["won", "other desk"] as const).flatMap((outcome): Input[] => [
+const large = (["won", "other proposer"] as const).flatMap((outcome): Input[] => [
   { family: 0, commands: [...sent(...range(70)), ...range(70).map(queued)], outcome },
   ...[0, 1].map((client) => ({ family: 4, commands: [...sent(client), queued(client)], outcome })),
 ]);
@@ -64,21 +65,18 @@ function play(module: BatcherModule, input: Input, trial: Trial, families: Label
     const isQueued = arrival.isQueued || queue.some(({ client }) => client === command.client);
     (isQueued ? queue : commands).push(command);
   }
-  const mine = { desk: family.desk, commands };
+  const mine = { proposer: family.proposer, commands };
   const chosen = chosenFor(mine, input.outcome, family);
-  const [got, wanted] = [
-    module.afterDecision(queue, mine, chosen),
-    reference.afterDecision(queue, mine, chosen),
-  ];
+  const [got, wanted] = [module.requeue(queue, mine, chosen), reference.requeue(queue, mine, chosen)];
   const isWon = sameData(mine, chosen);
   const isComplete =
     got.length === wanted.length && wanted.every((one) => got.some((other) => sameData(one, other)));
   const isInterleaved = !sameData(wanted, [...commands, ...queue]);
   const winner = isWon
     ? "that batch is chosen"
-    : `${chosen.desk === mine.desk ? "a batch that it proposed before a restart" : `a batch of desk ${chosen.desk}`} is chosen, with ${commandsText(chosen.commands)}`;
+    : `${chosen.proposer === mine.proposer ? "a batch that it proposed before a restart" : `a batch of proposer ${chosen.proposer}`} is chosen, with ${commandsText(chosen.commands)}`;
   trial.check(isWon ? "won" : isComplete && isInterleaved ? "merged" : "lost", sameData(got, wanted), () => ({
-    sentence: `Your desk has proposed ${commandsText(commands)}, and ${winner}. The queue should now hold ${commandsText(wanted)}, but it holds ${commandsText(got)}.`,
+    sentence: `Your proposer has proposed ${commandsText(commands)}, and ${winner}. The queue should now hold ${commandsText(wanted)}, but it holds ${commandsText(got)}.`,
     expected: literal(wanted),
     ...(!isWon &&
       isComplete && {
@@ -93,6 +91,6 @@ export const decisions = generated<BatcherModule, Input, Labels>({
   inputs,
   count: 400,
   large,
-  faults: { afterDecision: "lost" },
+  faults: { requeue: "lost" },
   play,
 });

@@ -1,6 +1,6 @@
-/** Histories of one proposer (desk) whose batches win and lose their slots. Only safety is checked, so any timing passes. */
+/** Histories of one proposer whose batches win and lose their slots. Only safety is checked, so any timing passes. */
 import * as fc from "fast-check";
-import type { Batch, Command } from "../../../../protocols/leaderless-log/index.ts";
+import type { Command } from "../../../../protocols/leaderless-log/index.ts";
 import type { Run } from "../../exercise.ts";
 import { generated } from "../../generated.ts";
 import type { Trial } from "../../trial.ts";
@@ -16,7 +16,7 @@ import {
   type Labels,
   type Outcome,
 } from "./commands.ts";
-import type { BatcherModule } from "./mutants.ts";
+import type { Batch, BatcherModule } from "./port.ts";
 import { range } from "../../labels.ts";
 
 interface History {
@@ -25,7 +25,7 @@ interface History {
   readonly window: number;
   readonly delay: number;
   /**
-   * Each event is the arrival of a command, or the outcome of the oldest batch in flight. After the last event, the desk wins
+   * Each event is the arrival of a command, or the outcome of the oldest batch in flight. After the last event, the proposer wins
    * every slot.
    */
   readonly events: readonly (Arrival | Outcome)[];
@@ -39,7 +39,7 @@ const histories: fc.Arbitrary<History> = fc.record({
   events: fc.array(
     fc.oneof(
       { arbitrary: fc.record(arrivalFields), weight: 2 },
-      { arbitrary: fc.constantFrom<Outcome>("other desk", "won", "won", ...losses), weight: 1 },
+      { arbitrary: fc.constantFrom<Outcome>("other proposer", "won", "won", ...losses), weight: 1 },
     ),
     { maxLength: 12, size: "max" },
   ),
@@ -60,12 +60,12 @@ const rare: readonly History[] = [
   ),
   ...range(5).map((client): History => {
     const wins = range(client).map((): Outcome => "won");
-    return { ...simple, window: 6, events: [...arrivals(...range(5), client), ...wins, "other desk"] };
+    return { ...simple, window: 6, events: [...arrivals(...range(5), client), ...wins, "other proposer"] };
   }),
-  { ...simple, size: 12, delay: 50, events: [...arrivals(...range(12), 11), "other desk"] },
+  { ...simple, size: 12, delay: 50, events: [...arrivals(...range(12), 11), "other proposer"] },
 ];
 
-class Desk {
+class Proposer {
   isStopped = false;
   queue: readonly Command[] = [];
   inFlight: readonly Batch[] = [];
@@ -96,13 +96,13 @@ class Desk {
     const { size, window, delay } = this.#history;
     const now = (this.#clients.now += after);
     while (this.queue.length > 0 && !this.isStopped) {
-      const desk = { queue: this.queue, underWay: this.inFlight, now, size, delay, window };
-      if (this.#trial.probe(() => this.#module.nextBatch(desk)).length === 0) return;
-      const commands = this.#module.nextBatch(desk);
+      const input = { queue: this.queue, inFlight: this.inFlight, now, size, delay, window };
+      if (this.#trial.probe(() => this.#module.nextBatch(input)).length === 0) return;
+      const commands = this.#module.nextBatch(input);
       // The protocol rejects a batch with a command that is not waiting, so the run cannot continue.
-      this.isStopped = !commands.every((one) => desk.queue.some((other) => isSame(one, other)));
-      this.queue = desk.queue.filter((one) => !commands.some((other) => isSame(one, other)));
-      this.inFlight = [...this.inFlight, { desk: this.#family.desk, commands }];
+      this.isStopped = !commands.every((one) => input.queue.some((other) => isSame(one, other)));
+      this.queue = input.queue.filter((one) => !commands.some((other) => isSame(one, other)));
+      this.inFlight = [...this.inFlight, { proposer: this.#family.proposer, commands }];
     }
   }
 
@@ -111,14 +111,14 @@ class Desk {
     if (mine === undefined) return;
     this.inFlight = others;
     this.#trial.note(() => `The oldest batch in flight ${outcome === "won" ? "wins" : "loses"} its slot.`);
-    this.queue = this.#module.afterDecision(this.queue, mine, chosenFor(mine, outcome, this.#family));
+    this.queue = this.#module.requeue(this.queue, mine, chosenFor(mine, outcome, this.#family));
     if (outcome === "won") for (const command of mine.commands) this.#execute(command);
     const kept = [...this.queue, ...others.flatMap(({ commands }) => commands)];
     const lost = this.#pending.find((one) => !kept.some((other) => isSame(one, other)));
     this.#require(
       lost === undefined,
       () =>
-        `Your desk loses ${commandText(lost!)}: it is neither in the log, nor in flight, nor in the queue.`,
+        `Your proposer loses ${commandText(lost!)}: it is neither in the log, nor in flight, nor in the queue.`,
     );
   }
 
@@ -143,13 +143,13 @@ class Desk {
 }
 
 function play(module: BatcherModule, history: History, trial: Trial, families: Labels): void {
-  const desk = new Desk(module, trial, history, families[history.family]!);
+  const proposer = new Proposer(module, trial, history, families[history.family]!);
   const lastWins = history.events.map((): Outcome => "won");
   for (const [nth, event] of [...history.events, ...lastWins, "won" as const].entries()) {
-    if (desk.isStopped) return;
-    if (typeof event === "string") desk.decide(event);
-    else desk.receive(event);
-    desk.propose(nth < history.events.length ? 0 : history.delay);
+    if (proposer.isStopped) return;
+    if (typeof event === "string") proposer.decide(event);
+    else proposer.receive(event);
+    proposer.propose(nth < history.events.length ? 0 : history.delay);
   }
 }
 
@@ -159,7 +159,7 @@ const runs = (count: number, large: readonly History[]): Run<BatcherModule> =>
     inputs: histories,
     count,
     large,
-    faults: { nextBatch: "exactly once", afterDecision: "exactly once" },
+    faults: { nextBatch: "exactly once", requeue: "exactly once" },
     play,
   })("exactly once");
 

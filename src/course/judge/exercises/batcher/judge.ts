@@ -1,66 +1,67 @@
 import { array, object } from "valibot";
-import { exerciseOfFunctions } from "../../exercise.ts";
+import { exerciseWithPort } from "../../exercise.ts";
 import { allOf, ifSuspect } from "../../generated.ts";
 import { whole } from "../../shapes.ts";
 import { decisions } from "./decisions.ts";
-import { desks } from "./desks.ts";
+import { batches } from "./batches.ts";
 import { fewHistories, manyHistories } from "./histories.ts";
-import { mutants, type BatcherModule } from "./mutants.ts";
+import { mutants } from "./mutants.ts";
+import { port } from "./port.ts";
 
 const commands = array(object({ client: whole, number: whole, askedAt: whole }));
 
-export const exercise = exerciseOfFunctions<BatcherModule>("batcher", {
+export const exercise = exerciseWithPort(port, {
   harm: "a command is lost, enters the log twice, or overtakes an earlier command of its client",
-  answers: { nextBatch: commands, afterDecision: commands },
+  answers: { nextBatch: commands, requeue: commands },
   cases: [
     {
       name: "sends a full batch at once, oldest commands first",
       points: 1,
       hint: 1,
       why: "Once `size` commands are eligible, waiting only adds latency, and taking the oldest ones ensures that none starves.",
-      run: desks("full"),
+      run: batches("full"),
     },
     {
       name: "holds a partial batch until an eligible command has waited for `delay`",
       points: 1,
       hint: 1,
       why: "A slot costs almost the same for one command as for fifty, so a batch that could still fill up should wait.",
-      run: desks("waits"),
+      run: batches("waits"),
     },
     {
       name: "sends a partial batch once a command has waited for `delay`",
       points: 2,
       hint: 1,
       why: "No further command may ever arrive, so `delay` bounds the wait. The batch then takes every eligible command, oldest first.",
-      run: desks("due"),
+      run: batches("due"),
     },
     {
       name: "sends nothing while the window is full",
       points: 1,
       hint: 1,
-      why: "The window limits how far a desk runs ahead of the decided slots, and so how much work it may have to repeat.",
-      run: desks("window"),
+      why: "The window limits how far a proposer runs ahead of the decided slots, and so how much work it may have to repeat.",
+      run: batches("window"),
     },
     {
       name: "holds back a client that has a command in flight",
       points: 2,
       hint: 2,
       why: "The command in flight may lose its slot and be proposed again later, and the newer command would then overtake it.",
-      run: desks("holds back"),
+      run: batches("holds back"),
     },
     {
       name: "serves the other clients while one is held back",
       points: 1,
       hint: 2,
       why: "Order matters only within one client, so the eligible commands form their batch as if the others were not in the queue.",
-      run: desks("other clients"),
+      run: batches("other clients"),
     },
     {
       name: "puts several commands of one client into one batch, in order",
       points: 1,
       hint: 2,
       why: "A batch is chosen as a whole or not at all, so commands in the same batch cannot overtake each other.",
-      run: desks("one client"),
+      run: batches("one client"),
     },
     {
       name: "leaves the queue unchanged when its own batch is chosen",
@@ -73,7 +74,7 @@ export const exercise = exerciseOfFunctions<BatcherModule>("batcher", {
       name: "returns a batch that lost its slot to the queue",
       points: 2,
       hint: 3,
-      why: "Clients send each command once, to one desk. That desk has to keep exactly its own commands until they are chosen.",
+      why: "Clients send each command once, to one proposer. That proposer has to keep exactly its own commands until they are chosen.",
       run: decisions("lost"),
     },
     {

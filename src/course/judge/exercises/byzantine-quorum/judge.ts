@@ -1,20 +1,21 @@
 import { nullable, number, string } from "valibot";
-import { exerciseOfFunctions, exportedAs } from "../../exercise.ts";
+import { exerciseWithPort, exportedAs } from "../../exercise.ts";
 import { nodeIds } from "../../shapes.ts";
 import { splits, stalls } from "./lists.ts";
-import { mutants, splitSchema, type ByzantineQuorumModule } from "./mutants.ts";
+import { mutants, splitSchema } from "./mutants.ts";
+import { port } from "./port.ts";
 import { quorumSizes, tolerance, witnesses } from "./sizes.ts";
 import { belief, support, vote } from "./votes.ts";
 
 const inContract = { none: "The contract says all that is needed." };
 
 /** Dissemination quorum systems (Malkhi and Reiter, *Byzantine Quorum Systems*, 1998). */
-export const exercise = exerciseOfFunctions<ByzantineQuorumModule>("byzantine-quorum", {
+export const exercise = exerciseWithPort(port, {
   harm: "correct nodes believe conflicting digests, or a digest that no correct node has sent",
   answers: {
-    mostFaults: number(),
-    leastQuorum: nullable(number()),
-    leastWitnesses: number(),
+    maxFaults: number(),
+    smallestQuorum: nullable(number()),
+    smallestWeakQuorum: number(),
     findSplit: nullable(splitSchema),
     findStall: nullable(nodeIds),
     supporters: nodeIds,
@@ -122,10 +123,10 @@ export const exercise = exerciseOfFunctions<ByzantineQuorumModule>("byzantine-qu
   ],
   mutants,
   lessonFunctions: {
-    mayLie: exportedAs("mostFaults"),
+    mayLie: exportedAs("maxFaults"),
     smallestQuorum: {
       build: (smallestQuorum: (count: number, faults: number) => number) => ({
-        leastQuorum(count, faults) {
+        smallestQuorum(count, faults) {
           const size = smallestQuorum(count, faults);
           // The lesson does not ask whether there is a quorum at all.
           return 3 * faults < count ? size : null;

@@ -14,9 +14,9 @@ export interface Vote {
 }
 
 export interface ByzantineQuorumModule {
-  readonly mostFaults: (nodes: number) => number;
-  readonly leastQuorum: (nodes: number, faults: number) => number | null;
-  readonly leastWitnesses: (faults: number) => number;
+  readonly maxFaults: (nodes: number) => number;
+  readonly smallestQuorum: (nodes: number, faults: number) => number | null;
+  readonly smallestWeakQuorum: (faults: number) => number;
   readonly findSplit: (quorums: readonly NodeSet[], faults: number) => Split | null;
   readonly findStall: (nodes: number, quorums: readonly NodeSet[], faults: number) => NodeSet | null;
   readonly supporters: (votes: readonly Vote[], digest: string) => NodeSet;
@@ -24,12 +24,12 @@ export interface ByzantineQuorumModule {
 }
 
 export const reference: ByzantineQuorumModule = {
-  mostFaults: (count) => Math.floor((count - 1) / 3),
-  leastQuorum(count, faults) {
+  maxFaults: (count) => Math.floor((count - 1) / 3),
+  smallestQuorum(count, faults) {
     const quorum = Math.floor((count + faults) / 2) + 1;
     return quorum <= count - faults ? quorum : null;
   },
-  leastWitnesses: (faults) => faults + 1,
+  smallestWeakQuorum: (faults) => faults + 1,
   findSplit(quorums, faults) {
     for (const first of quorums) {
       for (const second of quorums) {
@@ -68,10 +68,10 @@ const counting = (count: (votes: readonly Vote[]) => number): Partial<ByzantineQ
 
 /** Wrong ideas about Byzantine quorums, the most common ones first. */
 export const mutants = variationsOf(reference, {
-  "assumes that a third of the nodes may be faulty": { mostFaults: (nodes) => Math.floor(nodes / 3) },
-  "tolerates one fault fewer than a third of the nodes": { mostFaults: (nodes) => Math.floor(nodes / 3) - 1 },
-  "assumes that any minority may be faulty": { mostFaults: (nodes) => Math.floor((nodes - 1) / 2) },
-  ...inPlaceOf("leastQuorum", {
+  "assumes that a third of the nodes may be faulty": { maxFaults: (nodes) => Math.floor(nodes / 3) },
+  "tolerates one fault fewer than a third of the nodes": { maxFaults: (nodes) => Math.floor(nodes / 3) - 1 },
+  "assumes that any minority may be faulty": { maxFaults: (nodes) => Math.floor((nodes - 1) / 2) },
+  ...inPlaceOf("smallestQuorum", {
     "uses a majority as a quorum, and never returns null": (nodes) => Math.floor(nodes / 2) + 1,
     "uses 2f + 1 as a quorum, however many nodes there are": (nodes, faults) =>
       nodes > 3 * faults ? 2 * faults + 1 : null,
@@ -90,8 +90,8 @@ export const mutants = variationsOf(reference, {
       return quorum < nodes - faults ? quorum : null;
     },
   }),
-  "believes f witnesses": { leastWitnesses: (faults) => faults },
-  "requires 2f + 1 witnesses": { leastWitnesses: (faults) => 2 * faults + 1 },
+  "believes f witnesses": { smallestWeakQuorum: (faults) => faults },
+  "requires 2f + 1 witnesses": { smallestWeakQuorum: (faults) => 2 * faults + 1 },
   ...inPlaceOf("findSplit", {
     "never finds a split": () => null,
     "checks only that listed quorums intersect": (quorums) => reference.findSplit(quorums, 0),

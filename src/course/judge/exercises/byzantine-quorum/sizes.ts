@@ -1,4 +1,4 @@
-/** `mostFaults`, `leastWitnesses` and `leastQuorum`. */
+/** `maxFaults`, `smallestWeakQuorum` and `smallestQuorum`. */
 import * as fc from "fast-check";
 import { nodes } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";
@@ -9,10 +9,10 @@ import type { Trial } from "../../trial.ts";
 import { splitRun } from "./lists.ts";
 import { reference, type ByzantineQuorumModule } from "./mutants.ts";
 
-export const tolerance = onCounts<ByzantineQuorumModule>({ mostFaults: "faults" }, (module, count, trial) => {
-  const [actual, max] = [module.mostFaults(count), reference.mostFaults(count)];
+export const tolerance = onCounts<ByzantineQuorumModule>({ maxFaults: "faults" }, (module, count, trial) => {
+  const [actual, max] = [module.maxFaults(count), reference.maxFaults(count)];
   trial.check("faults", actual === max, () => ({
-    sentence: `mostFaults(${count}) is ${actual}, but the largest whole number f with ${count} > 3f is ${max}.`,
+    sentence: `maxFaults(${count}) is ${actual}, but the largest whole number f with ${count} > 3f is ${max}.`,
     expected: String(max),
     ...(actual < max && {
       why: "If you underestimate how many faults a cluster survives, you pay for machines that you do not need.",
@@ -22,10 +22,10 @@ export const tolerance = onCounts<ByzantineQuorumModule>({ mostFaults: "faults" 
 });
 
 export const witnesses = onCounts<ByzantineQuorumModule>(
-  { leastWitnesses: "witnesses" },
+  { smallestWeakQuorum: "witnesses" },
   (module, count, trial) => {
     const faults = count - 1;
-    const [call, size] = [`leastWitnesses(${faults})`, module.leastWitnesses(faults)];
+    const [call, size] = [`smallestWeakQuorum(${faults})`, module.smallestWeakQuorum(faults)];
     const isSafe = checkSafety(trial, "witnesses", awaited(size) > faults, () => ({
       sentence: `${call} is ${size}, but that many witnesses can all be faulty.`,
       expected: String(faults + 1),
@@ -44,8 +44,8 @@ interface Cluster {
 }
 
 function playCluster(module: ByzantineQuorumModule, count: number, faults: number, trial: Trial): void {
-  const call = `leastQuorum(${count}, ${faults})`;
-  const [size, smallest] = [module.leastQuorum(count, faults), reference.leastQuorum(count, faults)];
+  const call = `smallestQuorum(${count}, ${faults})`;
+  const [size, smallest] = [module.smallestQuorum(count, faults), reference.smallestQuorum(count, faults)];
   const expected = String(smallest);
   if (size === null) {
     trial.check(smallest === null ? "none" : "smallest", smallest === null, () => ({
@@ -83,7 +83,7 @@ export const quorumSizes = generated<ByzantineQuorumModule, Cluster, Labels>({
   labels,
   examples: range(1, 14)
     .flatMap((count) =>
-      nodes(count + 1).map((faults) => ({ count, excess: faults - reference.mostFaults(count) })),
+      nodes(count + 1).map((faults) => ({ count, excess: faults - reference.maxFaults(count) })),
     )
     .concat(
       [3_000_000, 3_000_001, 3_000_002].flatMap((count) => [0, 1, -1].map((excess) => ({ count, excess }))),
@@ -93,9 +93,9 @@ export const quorumSizes = generated<ByzantineQuorumModule, Cluster, Labels>({
     excess: fc.constantFrom(0, 1, -1, 2, -2, -7, -100, -1_000),
   }),
   count: 80,
-  faults: { leastQuorum: "consistent" },
+  faults: { smallestQuorum: "consistent" },
   play(module, input, trial, label) {
     const count = label.count(input.count);
-    playCluster(module, count, clamp(reference.mostFaults(count) + input.excess, 0, count), trial);
+    playCluster(module, count, clamp(reference.maxFaults(count) + input.excess, 0, count), trial);
   },
 });

@@ -137,13 +137,13 @@ const isWholeUpTo = (value: number | null, max: number): value is number =>
 
 /** A vote among `count` nodes, of which as many are faulty as the solution claims to tolerate. */
 function playVote(module: ByzantineQuorumModule, count: number, trial: Trial): void {
-  const faults = module.mostFaults(count);
-  const quorum = isWholeUpTo(faults, count) ? module.leastQuorum(count, faults) : null;
-  const setting = `Of ${count} nodes, ${faults} may be faulty according to mostFaults`;
+  const faults = module.maxFaults(count);
+  const quorum = isWholeUpTo(faults, count) ? module.smallestQuorum(count, faults) : null;
+  const setting = `Of ${count} nodes, ${faults} may be faulty according to maxFaults`;
   if (!isWholeUpTo(quorum, count) || quorum === 0) {
     trial.check("vote", false, () => ({
       sentence: `${setting}, but your solution has no usable quorum size for that, so nothing is ever decided.`,
-      expected: `f = ${reference.mostFaults(count)}, with quorums of ${reference.leastQuorum(count, reference.mostFaults(count))}`,
+      expected: `f = ${reference.maxFaults(count)}, with quorums of ${reference.smallestQuorum(count, reference.maxFaults(count))}`,
     }));
     return;
   }
@@ -180,6 +180,6 @@ export const vote = generated<ByzantineQuorumModule, number, Labels>({
   examples: range(4, 14),
   inputs: fc.integer({ min: 4, max: 30 }),
   count: 5,
-  faults: { mostFaults: "vote", leastQuorum: "vote", believed: "vote" },
+  faults: { maxFaults: "vote", smallestQuorum: "vote", believed: "vote" },
   play: playVote,
 });

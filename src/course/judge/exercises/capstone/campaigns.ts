@@ -6,7 +6,7 @@ import { literal } from "../../literal.ts";
 import { slotLabels, valuePosition, valueText, type SlotLabels } from "../../slots.ts";
 import { reference as leader } from "../leader/mutants.ts";
 import {
-  agendaDifference,
+  firstDifference,
   checkAgreement,
   highestIn,
   largeTakeovers,
@@ -21,12 +21,11 @@ import type { CapstoneCalls } from "./port.ts";
 /** A takeover, and the position of the value that the proposer picks if no promise reports the first slot. */
 type Input = readonly [takeover: TakeoverInput, free: number];
 
-const agendaSource = `const courseAgenda = (promises: readonly (readonly any[])[], from: number, own: readonly any[]) => {
+const leaderSource = `const correctLeader: Parameters<typeof proposals>[3] = (promises, from, own) => {
   const reports = promises.flat().sort((a, b) => core.compareBallots(b.ballot, a.ballot));
-  const values: any[] = [];
-  for (let slot = from; reports.some((report) => report.slot >= slot); slot++)
-    values.push(reports.find((report) => report.slot === slot)?.value ?? { kind: "no-op" });
-  return [...values, ...own.map((command) => ({ kind: "commands", commands: [command] }))];
+  const length = Math.max(from, ...reports.map(({ slot }) => slot + 1)) - from;
+  const adopted = Array.from({ length }, (_, i) => reports.find(({ slot }) => slot === from + i)?.value ?? { kind: "no-op" as const });
+  return [...adopted, ...own.map((command) => ({ kind: "commands" as const, commands: [command] }))];
 };`;
 
 /**
@@ -52,13 +51,13 @@ export const campaigns = generated<CapstoneCalls, Input, SlotLabels>({
       promises: promises.map((accepted, nth) => ({ node: ids[nth]!, accepted })),
     };
     const propose = () => module.proposals(campaign, first, own);
-    const wanted = [first, ...leader.agenda(promises, from + 1, own)];
-    trial.define(agendaSource);
+    const wanted = [first, ...leader.valuesToPropose(promises, from + 1, own)];
+    trial.define(leaderSource);
     trial.probe(() => {
       const got = propose();
       trial.check("proposals", sameData(got, wanted), () => ({
         sentence: sameData(got[0], first)
-          ? agendaDifference(takeover, got, wanted, Math.max(from, lastReported(takeover)))
+          ? firstDifference(takeover, got, wanted, Math.max(from, lastReported(takeover)))
           : `The proposer has picked ${valueText(first)} for slot ${from}, but the list begins with ${valueText(got[0])}.`,
         expected: literal(wanted),
       }));

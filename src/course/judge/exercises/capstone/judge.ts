@@ -2,7 +2,6 @@ import { array, nullable, object, string } from "valibot";
 import { exerciseWithPort } from "../../exercise.ts";
 import { allOf } from "../../generated.ts";
 import { ballot, sparseArray, value } from "../../shapes.ts";
-import { withTables } from "../../slots.ts";
 import { campaigns } from "./campaigns.ts";
 import { recoveries, updates, views } from "./disks.ts";
 import { mutants } from "./mutants.ts";
@@ -22,11 +21,7 @@ export const exercise = exerciseWithPort(port, {
     recovered: object({ promised, log, highest: nullable(ballot), replay: values }),
   },
   sources: {
-    acceptorAt: (source, memory, slot) => `acceptorAt(${withTables(source, memory, "log")}, ${slot})`,
-    withAcceptor: (source, memory, slot, state) =>
-      `withAcceptor(${withTables(source, memory, "log")}, ${slot}, ${source(state)})`,
-    proposals: (source, ...args) => `proposals(${args.map(source).join(", ")}, courseAgenda)`,
-    recovered: (source, disk) => `recovered(${withTables(source, disk, "log", "chosen")})`,
+    proposals: (source, ...args) => `proposals(${args.map((arg) => source(arg)).join(", ")}, correctLeader)`,
   },
   cases: [
     {
@@ -44,10 +39,10 @@ export const exercise = exerciseWithPort(port, {
       run: updates("update"),
     },
     {
-      name: "proposes the proposer's value in the first slot, and the agenda after it",
+      name: "proposes the proposer's value in the first slot, and the leader's values after it",
       points: 1,
       hint: 2,
-      why: "The value at index i is proposed in slot `campaign.slot + i`, and the agenda needs all promises and all waiting commands to fill the later slots.",
+      why: "The value at index i is proposed in slot `campaign.slot + i`, and `valuesToPropose` needs all promises and all waiting commands to fill the later slots.",
       run: campaigns("proposals"),
     },
     {

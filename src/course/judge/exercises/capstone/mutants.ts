@@ -39,32 +39,32 @@ export const mutants = variationsOf(reference, {
         : { promised: state.promised, log: memory.log },
   }),
   ...inPlaceOf("proposals", {
-    "begins the agenda with the slot that its proposer has filled": (
+    "calls valuesToPropose from the slot that its proposer has filled": (
       { slot, promises },
       first,
       own,
-      agenda,
+      valuesToPropose,
     ) => [
       first,
-      ...agenda(
+      ...valuesToPropose(
         promises.map(({ accepted }) => accepted),
         slot,
         own,
       ),
     ],
-    "proposes its clients' commands before the reported values": (campaign, first, own, agenda) => [
+    "proposes its clients' commands before the reported values": (campaign, first, own, valuesToPropose) => [
       first,
-      ...agenda([], campaign.slot + 1, own),
-      ...reference.proposals(campaign, first, [], agenda).slice(1),
+      ...valuesToPropose([], campaign.slot + 1, own),
+      ...reference.proposals(campaign, first, [], valuesToPropose).slice(1),
     ],
-    "omits `first` if it is a no-op": (campaign, first, own, agenda) =>
-      reference.proposals(campaign, first, own, agenda).slice(first.kind === "no-op" ? 1 : 0),
-    "passes only the first promise to the agenda": ({ slot, promises }, first, own, agenda) =>
-      reference.proposals({ slot, promises: promises.slice(0, 1) }, first, own, agenda),
-    "leaves out the no-ops": (campaign, first, own, agenda) =>
-      reference.proposals(campaign, first, own, agenda).filter(({ kind }) => kind !== "no-op"),
-    "forgets its clients when it is elected": (campaign, first, _, agenda) =>
-      reference.proposals(campaign, first, [], agenda),
+    "omits `first` if it is a no-op": (campaign, first, own, valuesToPropose) =>
+      reference.proposals(campaign, first, own, valuesToPropose).slice(first.kind === "no-op" ? 1 : 0),
+    "passes only the first promise to valuesToPropose": ({ slot, promises }, first, own, valuesToPropose) =>
+      reference.proposals({ slot, promises: promises.slice(0, 1) }, first, own, valuesToPropose),
+    "leaves out the no-ops": (campaign, first, own, valuesToPropose) =>
+      reference.proposals(campaign, first, own, valuesToPropose).filter(({ kind }) => kind !== "no-op"),
+    "forgets its clients when it is elected": (campaign, first, _, valuesToPropose) =>
+      reference.proposals(campaign, first, [], valuesToPropose),
   }),
   ...inPlaceOf("recovered", {
     "replays accepted values instead of chosen ones": (disk) => ({

@@ -7,7 +7,7 @@ type C = string;
 
 export type CapstoneModule = Joints<C>;
 
-/** The port supplies `agenda`, because a function cannot be part of a question. */
+/** The port supplies `valuesToPropose`, because a function cannot be part of a question. */
 export interface CapstoneCalls extends Pick<Joints<C>, "acceptorAt" | "withAcceptor" | "recovered"> {
   readonly proposals: (
     campaign: Campaign<C>,

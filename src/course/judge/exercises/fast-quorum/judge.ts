@@ -1,5 +1,5 @@
 import { boolean, literal, nullable, number, object, variant } from "valibot";
-import { exerciseWithPort, exportedAs } from "../../exercise.ts";
+import { exerciseWithPort } from "../../exercise.ts";
 import { allOf } from "../../generated.ts";
 import { nodeIds } from "../../shapes.ts";
 import { lists } from "./lists.ts";
@@ -11,7 +11,7 @@ import { smallestFast, threeAcceptors, verdicts } from "./sizes.ts";
 export const exercise = exerciseWithPort(port, {
   harm: "two different values are chosen",
   answers: {
-    leastFast: number(),
+    smallestFast: number(),
     areSafe: boolean(),
     findGap: nullable(
       variant("kind", [
@@ -86,5 +86,4 @@ export const exercise = exerciseWithPort(port, {
     },
   ],
   mutants,
-  lessonFunctions: { smallestFast: exportedAs("leastFast") },
 });

@@ -1,11 +1,11 @@
 import { majoritySize, type NodeSet } from "../../../../protocols/core/index.ts";
-import { leastFast, explainUnsafeSizes } from "../../../../protocols/fast-paxos/index.ts";
+import { leastFast as smallestFast, explainUnsafeSizes } from "../../../../protocols/fast-paxos/index.ts";
 import { variationsOf, inPlaceOf } from "../../exercise.ts";
 import { intersect } from "../../quorums.ts";
 import type { FastQuorumModule, Gap, Listed } from "./port.ts";
 
 export const reference: FastQuorumModule = {
-  leastFast,
+  smallestFast,
   areSafe: (count, sizes) => explainUnsafeSizes(count, sizes) === null,
   findGap: (listed) => firstGap(listed, intersect),
 };
@@ -39,7 +39,7 @@ const threes = (
 
 /** Wrong ideas about fast quorums, the most common ones first. */
 export const mutants = variationsOf(reference, {
-  ...inPlaceOf("leastFast", {
+  ...inPlaceOf("smallestFast", {
     "uses three quarters as a fast quorum, whatever the size of phase 1": (count) =>
       Math.ceil((3 * count) / 4),
     "uses more than three quarters as a fast quorum": (count) => Math.floor((3 * count) / 4) + 1,
@@ -100,13 +100,16 @@ export const mutants = variationsOf(reference, {
       reference.findGap({ phase1: phase1.slice(0, 1), ...others }),
   }),
   // Mistakes from published texts and programs.
-  "uses all acceptors but one as a fast quorum": { leastFast: (count) => Math.max(1, count - 1) },
+  "uses all acceptors but one as a fast quorum": { smallestFast: (count) => Math.max(1, count - 1) },
   "uses a majority and half of the rest, rounded down, as a fast quorum": {
-    leastFast: (count) => majoritySize(count) + Math.floor((count - majoritySize(count)) / 2),
+    smallestFast: (count) => majoritySize(count) + Math.floor((count - majoritySize(count)) / 2),
   },
-  "does not round the size of a fast quorum": { leastFast: (count, phase1) => (2 * count - phase1 + 1) / 2 },
+  "does not round the size of a fast quorum": {
+    smallestFast: (count, phase1) => (2 * count - phase1 + 1) / 2,
+  },
   "never uses less than three quarters as a fast quorum": {
-    leastFast: (count, phase1) => Math.max(reference.leastFast(count, phase1), Math.ceil((3 * count) / 4)),
+    smallestFast: (count, phase1) =>
+      Math.max(reference.smallestFast(count, phase1), Math.ceil((3 * count) / 4)),
   },
   ...inPlaceOf("areSafe", {
     "requires phase1 + fast to exceed 1.5 times the number of acceptors": (

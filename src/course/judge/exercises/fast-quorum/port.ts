@@ -11,18 +11,24 @@ export type Gap =
   | { readonly kind: "fast"; readonly phase1: NodeSet; readonly first: NodeSet; readonly second: NodeSet };
 
 export interface FastQuorumModule {
-  readonly leastFast: (count: number, phase1: number) => number;
+  readonly smallestFast: (count: number, phase1: number) => number;
   readonly areSafe: (count: number, sizes: FastSizes) => boolean;
   readonly findGap: (listed: Listed) => Gap | null;
 }
 
-export const port = portOfFunctions<FastQuorumModule>("fast-quorum.ts", ["leastFast", "areSafe", "findGap"], {
-  solvedBy: ["flexible", "explicit"],
-  calls: {
-    // Equal lists are passed as one object, as a caller would if all rounds had the same quorums.
-    findGap({ findGap }, { phase1, classic, fast }) {
-      const one = (list: readonly NodeSet[]): readonly NodeSet[] => (sameData(list, phase1) ? phase1 : list);
-      return findGap({ phase1, classic: one(classic), fast: one(fast) });
+export const port = portOfFunctions<FastQuorumModule>(
+  "fast-quorum.ts",
+  ["smallestFast", "areSafe", "findGap"],
+  {
+    formerNames: { smallestFast: "leastFast" },
+    solvedBy: ["flexible", "explicit"],
+    calls: {
+      // Equal lists are passed as one object, as a caller would if all rounds had the same quorums.
+      findGap({ findGap }, { phase1, classic, fast }) {
+        const one = (list: readonly NodeSet[]): readonly NodeSet[] =>
+          sameData(list, phase1) ? phase1 : list;
+        return findGap({ phase1, classic: one(classic), fast: one(fast) });
+      },
     },
   },
-});
+);

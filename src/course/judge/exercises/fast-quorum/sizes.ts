@@ -1,11 +1,6 @@
-/** `leastFast` and `areSafe`. */
+/** `smallestFast` and `areSafe`. */
 import { nodes } from "../../../../protocols/core/index.ts";
-import {
-  fastPaxosPhrases,
-  leastFast,
-  uncheckedSizes,
-  fastPaxosModel,
-} from "../../../../protocols/fast-paxos/index.ts";
+import { fastPaxosPhrases, leastFast, uncheckedSizes } from "../../../../protocols/fast-paxos/index.ts";
 import type { Finding, Run } from "../../exercise.ts";
 import { literal } from "../../literal.ts";
 import { modelCheck } from "../../model-check.ts";
@@ -21,6 +16,7 @@ import {
 import { onSizes } from "../../quorum-inputs.ts";
 import { range, setText } from "../../quorums.ts";
 import type { Trial } from "../../trial.ts";
+import { fastModel } from "../../run-names.ts";
 import type { FastQuorumModule } from "./port.ts";
 
 /** @param claim the call that approves these sizes, with its answer. */
@@ -46,10 +42,10 @@ function checkTriples(
 }
 
 export const smallestFast = onSizes<FastQuorumModule>(
-  { faults: { leastFast: "unsafe" }, exhaustive: 10, kinds: [] },
+  { faults: { smallestFast: "unsafe" }, exhaustive: 10, kinds: [] },
   (module, count, [phase1], trial) => {
-    const call = `leastFast(${count}, ${phase1})`;
-    const [fast, smallest] = [module.leastFast(count, phase1), leastFast(count, phase1)];
+    const call = `smallestFast(${count}, ${phase1})`;
+    const [fast, smallest] = [module.smallestFast(count, phase1), leastFast(count, phase1)];
     if (checkTriples(trial, { count, phase1, fast }, `${call} is ${fast}`, String(smallest)))
       checkSmallest(trial, "smallest", call, fast, smallest);
   },
@@ -81,14 +77,14 @@ function fastPaxosWith(phase1: number, fast: number): Finding | null {
   if (fast > 3) return noQuorum;
   if (fast >= leastFast(3, phase1)) return null;
   const quorums = uncheckedSizes(nodes(3), { phase1, classic: 4 - phase1, fast });
-  return modelCheck(fastPaxosModel({ quorums, rounds: 2 }), fastPaxosPhrases);
+  return modelCheck(fastModel({ quorums, rounds: 2 }), fastPaxosPhrases);
 }
 
 export const threeAcceptors = (phase1: number): Run<FastQuorumModule> =>
   protocolRun((module) => {
-    const fast = module.leastFast(3, phase1);
+    const fast = module.smallestFast(3, phase1);
     return {
-      claim: `leastFast(3, ${phase1}) is ${fast}`,
+      claim: `smallestFast(3, ${phase1}) is ${fast}`,
       expected: String(leastFast(3, phase1)),
       finding: fastPaxosWith(phase1, awaited(fast)),
     };

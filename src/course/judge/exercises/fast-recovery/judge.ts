@@ -1,10 +1,11 @@
 import { boolean, literal, object, variant } from "valibot";
 import { nodes } from "../../../../protocols/core/index.ts";
-import { fastPaxosPhrases, fastPaxosModel } from "../../../../protocols/fast-paxos/index.ts";
+import { fastPaxosPhrases } from "../../../../protocols/fast-paxos/index.ts";
 import { exerciseWithPort, type Finding } from "../../exercise.ts";
 import { modelCheck } from "../../model-check.ts";
 import { withPlayableRun } from "../../playable.ts";
 import { plan } from "../../shapes.ts";
+import { fastModel } from "../../run-names.ts";
 import { mutants } from "./mutants.ts";
 import { fastQuorums, port, sources, type FastQuorumSpec, type FastRecoveryCalls } from "./port.ts";
 import { recovery } from "./recovery.ts";
@@ -14,7 +15,7 @@ import { bySize } from "./situations.ts";
 const everyRun =
   (spec: FastQuorumSpec) =>
   (module: FastRecoveryCalls): Finding | null => {
-    const model = fastPaxosModel({
+    const model = fastModel({
       quorums: fastQuorums(spec),
       rounds: 2,
       configuration: {

@@ -56,13 +56,13 @@ function quorumsSource(source: (data: unknown) => string, spec: FastQuorumSpec):
       ? `(set) => set.filter((n) => ${acceptors}.includes(n)).length >= ${spec.sizes[kind]}`
       : `(set) => ${source(spec[kind])}.some((q) => q.every((n) => set.includes(n)))`;
   const sizes = spec.kind === "sizes" ? `, sizes: ${source(spec.sizes)}` : "";
-  return `{ acceptors: ${acceptors}${sizes}, isFastQuorum: ${test("fast")}, isClassicQuorum: ${test("classic")}, isPhase1Quorum: ${test("phase1")} }`;
+  return `{ name: "quorums", acceptors: ${acceptors}${sizes}, isFastQuorum: ${test("fast")}, isClassicQuorum: ${test("classic")}, isPhase1Quorum: ${test("phase1")} }`;
 }
 
 export const sources: CallSources<FastRecoveryCalls> = {
   // The vote has to be the very object that is in the reports.
   mayBeChosen: (source, nth, reports, spec) =>
-    `((reports) => mayBeChosen(reports[${nth}], reports, ${quorumsSource(source, spec)}))(${source(reports)})`,
+    `((reports) => mayBeChosen(reports[${nth}]!, reports, ${quorumsSource(source, spec)}))(${source(reports)})`,
   pick: (source, reports, spec, fast) =>
     `pick(${source(reports)}, ${quorumsSource(source, spec)}, (round) => ${source(fast)}.includes(round))`,
 };

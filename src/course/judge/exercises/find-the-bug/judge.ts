@@ -39,6 +39,6 @@ function whatIsMissing({ script, impossible, chosen: [value], next }: Replay): s
     value === undefined
       ? "no value has been chosen, and a counterexample needs two"
       : `only “${value}” has been chosen, and a counterexample needs a second value`;
-  const lines = next.filter((line) => !line.endsWith("to the clerk")).map((line) => `“${line}”`);
+  const lines = next.filter((line) => !line.endsWith("to the learner")).map((line) => `“${line}”`);
   return `${impossible ?? `After ${count(script.length, "step")}, ${end}.`} What can happen next: ${lines.join(", ")}.`;
 }

@@ -14,10 +14,10 @@ export const exercise = exerciseWithPort(port, {
   harm: "two different values are chosen",
   answers: {
     areSafe: boolean(),
-    leastPhase2: number(),
+    smallestPhase2: number(),
     findGap: nullable(object({ phase1: nodeIds, phase2: nodeIds })),
     grid: object({ phase1: array(nodeIds), phase2: array(nodeIds) }),
-    goesOn: boolean(),
+    isAvailable: boolean(),
     tolerates: number(),
     cheapest: nullable(object({ phase1: number(), phase2: number() })),
   },

@@ -1,4 +1,4 @@
-/** `findGap`, `grid`, `goesOn` and `tolerates`. */
+/** `findGap`, `grid`, `isAvailable` and `tolerates`. */
 import * as fc from "fast-check";
 import { nodes, sameData, type NodeSet } from "../../../../protocols/core/index.ts";
 import { generated } from "../../generated.ts";
@@ -100,14 +100,14 @@ export const outages = generated<FlexibleQuorumModule, Outage, Labels>({
     down: fc.subarray([...nodes(6)], { maxLength: 4 }),
   }),
   count: 150,
-  faults: { goesOn: "goes on" },
+  faults: { isAvailable: "goes on" },
   play(module, input, trial, label) {
     const quorums = label.quorums(input.family, input.quorums);
     const down = input.down.map((position) => label.node(input.family, position));
     const intact = quorums.find((quorum) => !intersect(quorum, down));
-    const actual = module.goesOn(quorums, down);
+    const actual = module.isAvailable(quorums, down);
     trial.check("goes on", actual === (intact !== undefined), () => ({
-      sentence: `With ${down.length === 0 ? "no acceptor" : setText(down)} down, goesOn returns ${actual}, but ${intact === undefined ? "no quorum has all its members up" : `all members of the quorum ${setText(intact)} are up`}.`,
+      sentence: `With ${down.length === 0 ? "no acceptor" : setText(down)} down, isAvailable returns ${actual}, but ${intact === undefined ? "no quorum has all its members up" : `all members of the quorum ${setText(intact)} are up`}.`,
       expected: String(!actual),
     }));
   },

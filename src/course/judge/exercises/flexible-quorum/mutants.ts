@@ -5,7 +5,7 @@ import type { FlexibleQuorumModule, Listed } from "./port.ts";
 
 export const reference: FlexibleQuorumModule = {
   areSafe: (count, { phase1, phase2 }) => phase1 + phase2 > count,
-  leastPhase2: (count, phase1) => count - phase1 + 1,
+  smallestPhase2: (count, phase1) => count - phase1 + 1,
   findGap: ({ phase1, phase2 }) => firstDisjoint(phase1, phase2),
   grid(rows, columns) {
     const [across, down] = [nodes(columns), nodes(rows)];
@@ -14,7 +14,7 @@ export const reference: FlexibleQuorumModule = {
       phase2: across.map((column) => down.map((row) => row * columns + column)),
     };
   },
-  goesOn: (quorums, down) => quorums.some((quorum) => !intersect(quorum, down)),
+  isAvailable: (quorums, down) => quorums.some((quorum) => !intersect(quorum, down)),
   tolerates: (quorums) => smallestBlockingSet(quorums).length - 1,
   cheapest(count, { steady, takeover }) {
     const sizes = { phase1: count - takeover, phase2: takeover + 1 };
@@ -50,11 +50,11 @@ export const mutants = variationsOf(reference, {
       phase1 + phase2 > count && 2 * phase1 > count,
     "regards all sizes as safe": () => true,
   }),
-  "uses a majority in phase 2, whatever the size of phase 1": { leastPhase2: majoritySize },
+  "uses a majority in phase 2, whatever the size of phase 1": { smallestPhase2: majoritySize },
   "makes phase 2 only as large as what phase 1 leaves out": {
-    leastPhase2: (count, phase1) => count - phase1,
+    smallestPhase2: (count, phase1) => count - phase1,
   },
-  "makes phase 2 one larger than needed": { leastPhase2: (count, phase1) => count - phase1 + 2 },
+  "makes phase 2 one larger than needed": { smallestPhase2: (count, phase1) => count - phase1 + 2 },
   ...inPlaceOf("findGap", {
     "never finds a gap": () => null,
     "looks at the first of each list only": ({ phase1, phase2 }) =>
@@ -73,7 +73,7 @@ export const mutants = variationsOf(reference, {
   "reports any two different quorums as a gap": gaps((asked, other) => other.join() !== asked.join()),
   "swaps rows and columns": grids(({ phase1, phase2 }) => ({ phase1: phase2, phase2: phase1 })),
   "uses rows in both phases": grids(({ phase1 }) => ({ phase1, phase2: phase1 })),
-  ...inPlaceOf("goesOn", {
+  ...inPlaceOf("isAvailable", {
     "regards a quorum as available while any member is up": (quorums, down) =>
       quorums.some((quorum) => quorum.some((node) => !down.includes(node))),
     "requires all quorums to be available": (quorums, down) =>
@@ -121,10 +121,10 @@ export const mutants = variationsOf(reference, {
     areSafe: (count, { phase1, phase2 }) => phase1 * phase2 >= count,
   },
   "never uses less than a majority in phase 2": {
-    leastPhase2: (count, phase1) => Math.max(majoritySize(count), count - phase1 + 1),
+    smallestPhase2: (count, phase1) => Math.max(majoritySize(count), count - phase1 + 1),
   },
   "divides the acceptors by the size of phase 1, as if they formed a grid": {
-    leastPhase2: (count, phase1) => Math.ceil(count / phase1),
+    smallestPhase2: (count, phase1) => Math.ceil(count / phase1),
   },
   "reports a gap unless one quorum is a subset of the other": gaps((asked, other) =>
     asked.some((node) => !other.includes(node)),
@@ -140,11 +140,11 @@ export const mutants = variationsOf(reference, {
     phase1: phase1.map((row) => row.map((node) => node + 1)),
     phase2: phase2.map((column) => column.map((node) => node + 1)),
   })),
-  ...inPlaceOf("goesOn", {
+  ...inPlaceOf("isAvailable", {
     "regards a quorum as available while a majority of it is up": (quorums, down) =>
       quorums.some((quorum) => 2 * quorum.filter((node) => !down.includes(node)).length > quorum.length),
     "checks only whether the first quorum is available": (quorums, down) =>
-      reference.goesOn(quorums.slice(0, 1), down),
+      reference.isAvailable(quorums.slice(0, 1), down),
   }),
   "tolerates one crash fewer than the smallest quorum has members": {
     tolerates: (quorums) => Math.min(...quorums.map((quorum) => quorum.length)) - 1,

@@ -14,20 +14,21 @@ export interface Target {
 
 export interface FlexibleQuorumModule {
   readonly areSafe: (count: number, sizes: Sizes) => boolean;
-  readonly leastPhase2: (count: number, phase1: number) => number;
+  readonly smallestPhase2: (count: number, phase1: number) => number;
   /** Finds a phase-1 and a phase-2 quorum that are disjoint. */
   readonly findGap: (listed: Listed) => ByPhase<NodeSet> | null;
   readonly grid: (rows: number, columns: number) => Listed;
   /** Whether a quorum is still available when the acceptors in `down` have crashed. */
-  readonly goesOn: (quorums: readonly NodeSet[], down: NodeSet) => boolean;
+  readonly isAvailable: (quorums: readonly NodeSet[], down: NodeSet) => boolean;
   readonly tolerates: (quorums: readonly NodeSet[]) => number;
   readonly cheapest: (count: number, target: Target) => Sizes | null;
 }
 
 export const port = portOfFunctions<FlexibleQuorumModule>(
   "flexible-quorum.ts",
-  ["areSafe", "leastPhase2", "findGap", "grid", "goesOn", "tolerates", "cheapest"],
+  ["areSafe", "smallestPhase2", "findGap", "grid", "isAvailable", "tolerates", "cheapest"],
   {
+    formerNames: { smallestPhase2: "leastPhase2", isAvailable: "goesOn" },
     solvedBy: ["flexible", "explicit"],
     calls: {
       // Equal lists are passed as one object, as a caller would if both phases had the same quorums.

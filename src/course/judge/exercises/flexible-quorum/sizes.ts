@@ -1,4 +1,4 @@
-/** `areSafe`, `leastPhase2` and `cheapest`. */
+/** `areSafe`, `smallestPhase2` and `cheapest`. */
 import * as fc from "fast-check";
 import { nodes, sameData } from "../../../../protocols/core/index.ts";
 import type { Run } from "../../exercise.ts";
@@ -23,10 +23,13 @@ export const verdicts = sizeVerdicts<FlexibleQuorumModule>("areSafe", (module, c
 }));
 
 export const smallestPhase2 = onSizes<FlexibleQuorumModule>(
-  { faults: { leastPhase2: "smallest" }, exhaustive: 8, kinds: [] },
+  { faults: { smallestPhase2: "smallest" }, exhaustive: 8, kinds: [] },
   (module, count, [phase1], trial) => {
-    const call = `leastPhase2(${count}, ${phase1})`;
-    const [phase2, smallest] = [module.leastPhase2(count, phase1), reference.leastPhase2(count, phase1)];
+    const call = `smallestPhase2(${count}, ${phase1})`;
+    const [phase2, smallest] = [
+      module.smallestPhase2(count, phase1),
+      reference.smallestPhase2(count, phase1),
+    ];
     if (
       checkIntersection(
         trial,
@@ -42,10 +45,10 @@ export const smallestPhase2 = onSizes<FlexibleQuorumModule>(
 
 export const threeAcceptors = (phase1: number): Run<FlexibleQuorumModule> =>
   protocolRun((module) => {
-    const phase2 = module.leastPhase2(3, phase1);
+    const phase2 = module.smallestPhase2(3, phase1);
     return {
-      claim: `leastPhase2(3, ${phase1}) is ${phase2}`,
-      expected: String(reference.leastPhase2(3, phase1)),
+      claim: `smallestPhase2(3, ${phase1}) is ${phase2}`,
+      expected: String(reference.smallestPhase2(3, phase1)),
       finding: paxosWith(bySize(3, phase1, awaited(phase2))),
     };
   });

@@ -3,13 +3,14 @@ import type { Ballot } from "../../../../protocols/core/index.ts";
 import { commandsIn, noOp, type ClientCommand, type Value } from "../../../../protocols/multi-paxos/index.ts";
 import { ballotOf } from "../../../scenarios/learner-functions.ts";
 import { slot, slotProposal, value } from "../../shapes.ts";
-import { exerciseOfFunctions } from "../../exercise.ts";
+import { exerciseWithPort } from "../../exercise.ts";
 import { allOf, ifSuspect } from "../../generated.ts";
-import { withTables } from "../../slots.ts";
-import { agendas } from "./agendas.ts";
+import { abridged } from "../../transcript.ts";
+import { proposing } from "./proposing.ts";
 import { everyRun } from "./model.ts";
-import { askingWrongly, choosingWrongly, planningWrongly, type LeaderModule } from "./mutants.ts";
+import { askingWrongly, choosingWrongly, planningWrongly } from "./mutants.ts";
 import { asking, reporting } from "./phase-one.ts";
+import { port, type TextLogNode } from "./port.ts";
 
 interface Payment {
   readonly slot: number;
@@ -30,20 +31,21 @@ const payment = (slot: number, payment: string, round: number) => ({
   payment,
 });
 
+const declared = (state: TextLogNode): object =>
+  abridged(state, { promised: state.promised, log: state.log, replica: { next: state.replica.next } });
+
 const ofSlot = "The leader must propose the value with the highest reported ballot in this slot.";
 
-export const exercise = exerciseOfFunctions<LeaderModule>("leader", {
-  provides: { "paxoslab/protocols/multi-paxos": ["noOp", "commandsIn"] },
+export const exercise = exerciseWithPort(port, {
   harm: "two different values are chosen in one slot",
-  lessonExports: { leaderRules: () => ({}) },
   answers: {
-    agenda: array(value(string())),
-    asksFrom: slot,
+    valuesToPropose: array(value(string())),
+    firstSlotToPrepare: slot,
     reports: array(slotProposal(string())),
   },
   sources: {
-    asksFrom: (source, state) => `asksFrom(${withTables(source, state, "log")})`,
-    reports: (source, state, from) => `reports(${withTables(source, state, "log")}, ${from})`,
+    firstSlotToPrepare: (source, state) => `firstSlotToPrepare(${source(declared(state))})`,
+    reports: (source, state, from) => `reports(${source(declared(state))}, ${from})`,
   },
   cases: [
     {
@@ -65,69 +67,69 @@ export const exercise = exerciseOfFunctions<LeaderModule>("leader", {
       points: 1,
       hint: 2,
       why: "If a quorum has accepted nothing, no value can have been chosen, so each waiting command gets the next slot.",
-      run: agendas("own commands"),
+      run: proposing("own commands"),
     },
     {
       name: "puts its clients' commands after the last reported slot",
       points: 1,
       hint: 2,
       why: "The reported slots are taken, because their values may be chosen. Every waiting command follows them, in the order of arrival.",
-      run: agendas("own last"),
+      run: proposing("own last"),
     },
     {
       name: "proposes the value with the highest reported ballot",
       points: 2,
       hint: 1,
       why: "If any value has been chosen in the slot, it is this one (P2c), so the leader must propose it unchanged.",
-      run: agendas("highest"),
+      run: proposing("highest"),
     },
     {
       name: "treats each slot separately",
       points: 1,
       hint: 2,
       why: "Each slot is an independent instance of Paxos, so the reports for one slot say nothing about another.",
-      run: agendas("each slot"),
+      run: proposing("each slot"),
     },
     {
       name: "fills every gap with a no-op",
       points: 2,
       hint: 2,
       why: "Replicas cannot execute past an undecided slot. A no-op closes the gap, and leaves every later value in its own slot.",
-      run: agendas("gaps"),
+      run: proposing("gaps"),
     },
     {
-      name: "begins its agenda at `from`, and ignores earlier slots",
+      name: "proposes from slot `from` on, and ignores earlier slots",
       points: 1,
       hint: 2,
-      why: "The value at index i is proposed in slot `from + i`, wherever in the log the agenda begins.",
-      run: agendas("from"),
+      why: "The value at index i is proposed in slot `from + i`, wherever in the log that is.",
+      run: proposing("from"),
     },
     {
       name: "a change of leader never chooses two values in one slot",
       points: 2,
       isRun: true,
       why: "Replicas that learn different values for a slot execute different commands, and their states diverge for good.",
-      run: allOf(ifSuspect(everyRun), agendas("agreement"), asking("agreement"), reporting("agreement")),
+      run: allOf(ifSuspect(everyRun), proposing("agreement"), asking("agreement"), reporting("agreement")),
     },
   ],
   mutants: [...planningWrongly, ...choosingWrongly, ...askingWrongly],
   lessonFunctions: {
     proposeIn: {
-      build: (proposeIn: (slot: number, reports: readonly Payment[]) => string, { agenda }) => ({
-        agenda(promises, from, own) {
+      build: (proposeIn: (slot: number, reports: readonly Payment[]) => string, { valuesToPropose }) => ({
+        valuesToPropose(promises, from, own) {
           const values = new Map<string, Value<string>>([["no-op", noOp]]);
           const reports = promises.flat().map(({ slot, ballot, value }): Payment => {
             const payment = paymentIn(value);
             values.set(payment, value);
             return { slot, ballot, payment };
           });
-          const slots = agenda(promises, from, []);
+          const slots = valuesToPropose(promises, from, []);
           const proposed = slots.map((_, nth): Value<string> => {
             const payment = proposeIn(from + nth, reports);
             const unknown: ClientCommand<string> = { client: 0, sequence: 0, command: payment };
             return values.get(payment) ?? { kind: "commands", commands: [unknown] };
           });
-          return [...proposed, ...agenda(promises, from, own).slice(slots.length)];
+          return [...proposed, ...valuesToPropose(promises, from, own).slice(slots.length)];
         },
       }),
       examples: [

@@ -1,5 +1,5 @@
 /** Multi-Paxos with the solution's functions as its rules. */
-import { itemsFrom, majority, nodes } from "../../../../protocols/core/index.ts";
+import { majority, nodes } from "../../../../protocols/core/index.ts";
 import {
   multiPaxos,
   multiPaxosPhrases,
@@ -8,7 +8,7 @@ import {
 } from "../../../../protocols/multi-paxos/index.ts";
 import type { Run } from "../../exercise.ts";
 import { modelCheck } from "../../model-check.ts";
-import type { LeaderModule, TextLogNode } from "./mutants.ts";
+import { leaderRules, type LeaderModule, type TextLogNode } from "./port.ts";
 
 /** Configured as `multiPaxosModel` requires. */
 const protocolWith = (rules: Partial<Rules<string, string, string>>) =>
@@ -27,7 +27,7 @@ const protocolWith = (rules: Partial<Rules<string, string, string>>) =>
 
 export const freshNode: TextLogNode = protocolWith({}).initial(0);
 
-/** Resets the fields that `asksFrom` and `reports` do not need, so that the solution is asked fewer distinct questions. */
+/** Resets the fields that `firstSlotToPrepare` and `reports` do not need, so that the solution is asked fewer distinct questions. */
 const essential = ({ promised, log, logStart, replica, snapshot }: TextLogNode): TextLogNode => ({
   ...freshNode,
   promised,
@@ -40,12 +40,9 @@ const essential = ({ promised, log, logStart, replica, snapshot }: TextLogNode):
 /** Explores every run of one slot with two leaders. Its counterexample is a shortest one, and opens in the player. */
 export const everyRun: Run<LeaderModule> = (module) => {
   const protocol = protocolWith({
-    asksFrom: (state) => module.asksFrom(essential(state)),
+    ...leaderRules(module),
+    asksFrom: (state) => module.firstSlotToPrepare(essential(state)),
     reports: (state, from) => module.reports(essential(state), from),
-    adopts(reported, slot) {
-      const promise = itemsFrom(reported).map(({ index, item }) => ({ slot: index, ...item }));
-      return module.agenda([promise], slot, [])[0] ?? null;
-    },
   });
   const model = multiPaxosModel({
     protocol,

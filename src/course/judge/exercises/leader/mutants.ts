@@ -6,32 +6,17 @@ import {
   type Slot,
   type SlotProposal,
   type Value,
-  type MultiPaxos,
 } from "../../../../protocols/multi-paxos/index.ts";
 import { variationsOf, inPlaceOf } from "../../exercise.ts";
-
-/** Multi-Paxos with a service that appends words to a string, which shows the order of the commands. */
-export type TextLog = MultiPaxos<string, string, string>;
-
-export type TextLogNode = TextLog["state"];
-
-export interface LeaderModule {
-  readonly agenda: (
-    promises: readonly (readonly SlotProposal<string>[])[],
-    from: Slot,
-    own: readonly ClientCommand<string>[],
-  ) => readonly Value<string>[];
-  readonly asksFrom: (state: TextLogNode) => Slot;
-  readonly reports: (state: TextLogNode, from: Slot) => readonly SlotProposal<string>[];
-}
+import type { LeaderModule } from "./port.ts";
 
 type Promises = readonly (readonly SlotProposal<string>[])[];
 
-const { asksFrom, reports } = defaultRules<string, string, string>();
+const { asksFrom: firstSlotToPrepare, reports } = defaultRules<string, string, string>();
 
 export const reference: LeaderModule = {
-  agenda: (promises, from, own) => [...adopted(promises, from, highest), ...ownSlots(own)],
-  asksFrom,
+  valuesToPropose: (promises, from, own) => [...adopted(promises, from, highest), ...ownSlots(own)],
+  firstSlotToPrepare,
   reports,
 };
 
@@ -62,24 +47,24 @@ const slotsIn = (promises: Promises): ReadonlySet<number> => new Set(promises.fl
 
 type Own = readonly ClientCommand<string>[];
 
-/** Builds a solution that applies `change` to the leader's own commands, and then computes the agenda correctly. */
+/** Builds a solution that applies `change` to the leader's own commands, and then picks the values correctly. */
 export const serving = (change: (own: Own) => Own): Partial<LeaderModule> => ({
-  agenda: (promises, from, own) => reference.agenda(promises, from, change(own)),
+  valuesToPropose: (promises, from, own) => reference.valuesToPropose(promises, from, change(own)),
 });
 
-/** Builds a solution that applies `change` to the promises, and then computes the agenda correctly. */
+/** Builds a solution that applies `change` to the promises, and then picks the values correctly. */
 export const reading = (change: (promises: Promises) => Promises): Partial<LeaderModule> => ({
-  agenda: (promises, from, own) => reference.agenda(change(promises), from, own),
+  valuesToPropose: (promises, from, own) => reference.valuesToPropose(change(promises), from, own),
 });
 
 /** Builds a solution that applies `change` to the adopted values and no-ops, which precede the leader's own commands. */
 export const adopting = (
   change: (values: readonly Value<string>[], isGap: (nth: number) => boolean) => readonly Value<string>[],
 ): Partial<LeaderModule> => ({
-  agenda(promises, from, own) {
+  valuesToPropose(promises, from, own) {
     const slots = slotsIn(promises);
     return [
-      ...change(reference.agenda(promises, from, []), (nth) => !slots.has(from + nth)),
+      ...change(reference.valuesToPropose(promises, from, []), (nth) => !slots.has(from + nth)),
       ...ownSlots(own),
     ];
   },
@@ -87,56 +72,56 @@ export const adopting = (
 
 /** Mistakes about the slots that a new leader fills, and about its own commands. */
 export const planningWrongly = variationsOf(reference, {
-  "ignores the promises": { agenda: (_promises, _from, own) => ownSlots(own) },
+  "ignores the promises": { valuesToPropose: (_promises, _from, own) => ownSlots(own) },
   "omits gaps, so that later values move to earlier slots": adopting((values, isGap) =>
     values.filter((_, nth) => !isGap(nth)),
   ),
   "puts its own commands into the gaps": {
-    agenda: (promises, from, own) => {
+    valuesToPropose: (promises, from, own) => {
       const slots = slotsIn(promises);
       const rest = [...ownSlots(own)];
       const reported = reference
-        .agenda(promises, from, [])
+        .valuesToPropose(promises, from, [])
         .map((value, nth) => (slots.has(from + nth) ? value : (rest.shift() ?? value)));
       return [...reported, ...rest];
     },
   },
-  "ends its agenda at the first gap": adopting((values, isGap) => {
+  "stops at the first gap": adopting((values, isGap) => {
     const gap = values.findIndex((_, nth) => isGap(nth));
     return gap === -1 ? values : values.slice(0, gap);
   }),
-  ...inPlaceOf("agenda", {
+  ...inPlaceOf("valuesToPropose", {
     "stops at the last slot of the longest promise": (promises, from, own) => {
       const most = promises.reduce((one, other) => (other.length > one.length ? other : one));
       const end = Math.max(from, ...most.map(({ slot }) => slot + 1));
-      return [...reference.agenda(promises, from, []).slice(0, end - from), ...ownSlots(own)];
+      return [...reference.valuesToPropose(promises, from, []).slice(0, end - from), ...ownSlots(own)];
     },
     "puts its own commands before the reported values": (promises, from, own) => [
       ...ownSlots(own),
-      ...reference.agenda(promises, from, []),
+      ...reference.valuesToPropose(promises, from, []),
     ],
     "forgets its own commands after an election with reports": (promises, from, own) =>
-      reference.agenda(promises, from, promises.flat().length > 0 ? [] : own),
-    "begins its agenda with reports before `from`": (promises, from, own) =>
-      reference.agenda(promises, Math.min(from, ...slotsIn(promises)), own),
+      reference.valuesToPropose(promises, from, promises.flat().length > 0 ? [] : own),
+    "also proposes in the slots before `from`": (promises, from, own) =>
+      reference.valuesToPropose(promises, Math.min(from, ...slotsIn(promises)), own),
     "uses only the promise that contains the highest ballot": (promises, from, own) => {
       const top = highest(promises.flat());
       const chosen = promises.find((promise) => promise.some(({ value }) => value === top)) ?? [];
-      return reference.agenda([chosen], from, own);
+      return reference.valuesToPropose([chosen], from, own);
     },
   }),
   "gives the last reported slot to its own commands": adopting((values) => values.slice(0, -1)),
   "puts a no-op between the reported values and its own commands": adopting((values) => [...values, noOp]),
   "proposes all its own commands in one slot": {
-    agenda: (promises, from, own) => [
-      ...reference.agenda(promises, from, []),
+    valuesToPropose: (promises, from, own) => [
+      ...reference.valuesToPropose(promises, from, []),
       { kind: "commands", commands: own },
     ],
   },
   "proposes its own commands in reverse order": serving((own) => own.toReversed()),
   "begins with the first slot that anybody reports": {
-    agenda: (promises, from, own) =>
-      reference.agenda(promises, Math.max(from, Math.min(...slotsIn(promises))), own),
+    valuesToPropose: (promises, from, own) =>
+      reference.valuesToPropose(promises, Math.max(from, Math.min(...slotsIn(promises))), own),
   },
   // The usual cause is `if (slot)`.
   "ignores reports for slot 0": reading((promises) =>
@@ -157,7 +142,7 @@ type Reports = readonly SlotProposal<string>[];
 
 /** Builds a solution that uses `choose` to pick each slot's value from the reports for that slot. */
 export const choosing = (choose: (reports: Reports) => Value<string> | null): Partial<LeaderModule> => ({
-  agenda: (promises, from, own) => [...adopted(promises, from, choose), ...ownSlots(own)],
+  valuesToPropose: (promises, from, own) => [...adopted(promises, from, choose), ...ownSlots(own)],
 });
 
 export const highestBy = (isHigher: (a: Ballot, b: Ballot) => boolean) => (reports: Reports) =>
@@ -206,9 +191,11 @@ export const choosingWrongly = variationsOf(reference, {
 /** Mistakes in phase 1: the slots that a candidate asks about, and the reports. */
 export const askingWrongly = variationsOf(reference, {
   "treats the proposals in its own log as chosen": {
-    asksFrom: ({ log, replica }) => Math.max(replica.next, endOf(log)),
+    firstSlotToPrepare: ({ log, replica }) => Math.max(replica.next, endOf(log)),
   },
-  "asks from one slot after the first unapplied one": { asksFrom: ({ replica }) => replica.next + 1 },
+  "asks from one slot after the first unapplied one": {
+    firstSlotToPrepare: ({ replica }) => replica.next + 1,
+  },
   ...inPlaceOf("reports", {
     "reports nothing": () => [],
     "reports its last slot only": (state, from) => reference.reports(state, from).slice(-1),
@@ -220,9 +207,9 @@ export const askingWrongly = variationsOf(reference, {
         .map((report) => ({ ...report, ballot: state.promised ?? { round: 99, node: 0 } })),
   }),
   "asks from the last slot that it has applied": {
-    asksFrom: ({ replica }) => Math.max(0, replica.next - 1),
+    firstSlotToPrepare: ({ replica }) => Math.max(0, replica.next - 1),
   },
-  "asks from the start of its log": { asksFrom: ({ logStart }) => logStart },
+  "asks from the start of its log": { firstSlotToPrepare: ({ logStart }) => logStart },
   ...inPlaceOf("reports", {
     "does not report applied slots": (state, from) =>
       reference.reports(state, Math.max(from, state.replica.next)),
@@ -233,7 +220,7 @@ export const askingWrongly = variationsOf(reference, {
     },
   }),
   "asks from the first unapplied slot in which it has accepted something": {
-    asksFrom: ({ log, replica }) => itemsFrom(log, replica.next)[0]?.index ?? replica.next,
+    firstSlotToPrepare: ({ log, replica }) => itemsFrom(log, replica.next)[0]?.index ?? replica.next,
   },
   "does not report no-ops": {
     reports: (state, from) => reference.reports(state, from).filter(({ value }) => value.kind !== "no-op"),

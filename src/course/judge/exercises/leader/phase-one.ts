@@ -19,7 +19,7 @@ import {
 } from "../../slots.ts";
 import type { Trial } from "../../trial.ts";
 import { freshNode } from "./model.ts";
-import type { LeaderModule, TextLogNode } from "./mutants.ts";
+import type { LeaderModule, TextLogNode } from "./port.ts";
 import { range } from "../../labels.ts";
 
 interface Input {
@@ -105,7 +105,7 @@ function logText({ log, replica }: TextLogNode): string {
 
 /**
  * Checks agreement in a run where `chosen` is already chosen in its slot, and a new leader then passes these promises to the
- * solution's `agenda`.
+ * solution's `valuesToPropose`.
  */
 function takeOver(
   module: LeaderModule,
@@ -118,7 +118,9 @@ function takeOver(
     trial.note(
       () => `A majority accepts ${acceptedText(chosen)} in slot ${chosen.slot}, and a new leader is elected.`,
     );
-    const [proposed] = module.agenda(promises(), chosen.slot, [{ client: 8, sequence: 0, command: "new" }]);
+    const [proposed] = module.valuesToPropose(promises(), chosen.slot, [
+      { client: 8, sequence: 0, command: "new" },
+    ]);
     trial.invariant("agreement", proposed === undefined || sameData(proposed, chosen.value), () => ({
       sentence: `In slot ${chosen.slot}, ${acceptedText(chosen)} is chosen. ${cause} The new leader proposes ${valueText(proposed)} there, its quorum accepts, and a second value is chosen.`,
       expected: `${valueText(chosen.value)} at index 0`,
@@ -129,7 +131,7 @@ function takeOver(
 function checkAsking(module: LeaderModule, trial: Trial, state: TextLogNode): void {
   const { next } = state.replica;
   const asked = trial.probe(() => {
-    const got = module.asksFrom(state);
+    const got = module.firstSlotToPrepare(state);
     trial.check("asks", got === next, () => ({
       sentence: `${logText(state)} It should ask from slot ${next}, but asks from slot ${got}.`,
       expected: String(next),
@@ -145,7 +147,7 @@ function checkAsking(module: LeaderModule, trial: Trial, state: TextLogNode): vo
   const ballot = { round: (state.promised?.round ?? 0) + 1, node: 1 };
   const other = { ...freshNode, promised: ballot, log: sparseOf([{ ballot, value }], next) };
   const promises = () => {
-    const from = module.asksFrom(state);
+    const from = module.firstSlotToPrepare(state);
     return [module.reports(state, next), module.reports(other, from)];
   };
   const cause = `The candidate has missed this, and asks only from slot ${asked}.`;
@@ -187,7 +189,7 @@ const suiteOf = (check: (module: LeaderModule, trial: Trial, state: TextLogNode,
     inputs,
     count: 220,
     large,
-    faults: { asksFrom: "asks", reports: "reports", agenda: "agreement" },
+    faults: { firstSlotToPrepare: "asks", reports: "reports", valuesToPropose: "agreement" },
     play(module, input, trial, labels) {
       trial.covers("agreement");
       check(module, trial, nodeOf(input, labels), Math.max(0, input.logStart + input.asked));

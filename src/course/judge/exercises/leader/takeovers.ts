@@ -133,17 +133,17 @@ export const highestIn = (takeover: Takeover, slot: Slot): SlotProposal<string> 
     null,
   );
 
-type Agenda = readonly Value<string>[];
+type Values = readonly Value<string>[];
 
 /**
- * Describes the first slot in which two agendas differ.
+ * Describes the first slot in which two lists of values differ.
  *
  * @param last the slot after which the clients' commands begin.
  */
-export function agendaDifference(
+export function firstDifference(
   takeover: Takeover,
-  got: Agenda,
-  wanted: Agenda,
+  got: Values,
+  wanted: Values,
   last = lastReported(takeover),
 ): string {
   const { from, own } = takeover;
@@ -160,11 +160,11 @@ export function agendaDifference(
 }
 
 /**
- * Checks that the agenda keeps every value that may be chosen. The acceptors outside the quorum are one short of a majority, so
+ * Checks that the leader keeps every value that may be chosen. The acceptors outside the quorum are one short of a majority, so
  * together with the acceptor that reports the highest ballot of a slot, they may have chosen that ballot's value. Any other
  * proposal in that slot then violates agreement.
  */
-export function checkAgreement(trial: Trial, takeover: Takeover, propose: () => Agenda): void {
+export function checkAgreement(trial: Trial, takeover: Takeover, propose: () => Values): void {
   const proposed = trial.probe(propose);
   const replaced = range(lastReported(takeover) + 1 - takeover.from)
     .map((nth) => ({ value: proposed[nth], chosen: highestIn(takeover, takeover.from + nth) }))

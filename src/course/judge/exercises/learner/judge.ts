@@ -1,13 +1,10 @@
 import { nodes } from "../../../../protocols/core/index.ts";
-import {
-  singleDecreePhrases,
-  type LearnerRole,
-  separateRoles,
-} from "../../../../protocols/single-decree/index.ts";
+import { singleDecreePhrases, type LearnerRole } from "../../../../protocols/single-decree/index.ts";
 import { exerciseWithPort, type Run } from "../../exercise.ts";
 import { modelCheck } from "../../model-check.ts";
 import { learnerState } from "../../shapes.ts";
 import { withPlayableRun } from "../../playable.ts";
+import { paxosModel } from "../../run-names.ts";
 import { histories } from "./histories.ts";
 import { mutants } from "./mutants.ts";
 import { port, sources, type LearnerCalls } from "./port.ts";
@@ -20,7 +17,7 @@ const everyRun: Run<LearnerCalls> = (module) => {
       module.onAccepted(state, from, { ballot, value }, quorums),
     onChosen: (state, { ballot, value }) => module.onChosen(state, { ballot, value }),
   };
-  const model = separateRoles(
+  const model = paxosModel(
     { acceptors: 3, proposers: 1, ballots: 1, duplicate: 1, nacks: "unsaid" },
     { learner },
   );

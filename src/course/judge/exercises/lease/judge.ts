@@ -3,9 +3,10 @@ import type { Time } from "../../../../protocols/core/index.ts";
 import { exerciseWithPort } from "../../exercise.ts";
 import { allOf, ifSuspect } from "../../generated.ts";
 import { quorumsSource } from "../../quorum-specs.ts";
+import { abridged } from "../../transcript.ts";
 import { mutants } from "./mutants.ts";
-import { port } from "./port.ts";
-import { loyalty, serving } from "./roles.ts";
+import { port, type LeaseNode, type LeaseRole } from "./port.ts";
+import { refusals, serving } from "./roles.ts";
 import { takeoverRuns } from "./takeover.ts";
 import { endWithMajorities, endWithOtherQuorums, lengths, start } from "./timing.ts";
 
@@ -13,23 +14,37 @@ import { endWithMajorities, endWithOtherQuorums, lengths, start } from "./timing
 const time = pipe(number(), finite());
 
 /** An arbitrary timeout, for deriving the start of a lease from the lesson's function, which returns only the end. */
-const anyPatience = 1_000_000;
+const anyTimeout = 1_000_000;
 
-const withMajorities = "holds the lease while a majority of the members is loyal";
+const withMajorities = "holds the lease while a majority of the members refuses other candidates";
 const withOtherQuorums = "uses the given quorums, which need not be majorities";
+
+function declaredRole(role: LeaseRole): object {
+  if (role.kind === "following") return role;
+  if (role.kind === "campaigning") return abridged(role, { kind: role.kind });
+  const lease = role.lease && { until: role.lease.until, servesFrom: role.lease.servesFrom };
+  return abridged(role, { kind: role.kind, prepared: role.prepared, lease });
+}
+
+function declaredState(state: LeaseNode): object {
+  const { next } = state.replica;
+  const configurations = state.replica.configurations.map(({ number, from }) => ({ number, from }));
+  return abridged(state, { role: declaredRole(state.role), replica: { next, configurations } });
+}
 
 /** Gray and Cheriton, *Leases* (1989), section 3.1; Ongaro's thesis (2014), section 6.4.1. */
 export const exercise = exerciseWithPort(port, {
   harm: "a client gets a stale read",
-  lessonExports: { leaseRules: () => ({}) },
   answers: {
-    isLoyal: boolean(),
+    mustRefuse: boolean(),
     leaseFrom: time,
     leaseLength: time,
     leaseUntil: nullable(time),
     mayServe: boolean(),
   },
   sources: {
+    mustRefuse: (source, role, candidate) => `mustRefuse(${source(declaredRole(role))}, ${candidate})`,
+    mayServe: (source, state, now) => `mayServe(${source(declaredState(state))}, ${now})`,
     leaseUntil: (source, answers, quorums, terms) =>
       `leaseUntil(${source(answers)}, ${quorumsSource(quorums)}, ${source(terms)})`,
   },
@@ -39,14 +54,14 @@ export const exercise = exerciseWithPort(port, {
       points: 1,
       hint: { none: "The contract states the rule." },
       why: "The lease rests on these refusals: the leader serves reads alone because it knows that no rival can collect a quorum of promises.",
-      run: loyalty("refuses"),
+      run: refusals("refuses"),
     },
     {
-      name: "may promise to its own leader, and to anybody once it is no longer loyal",
+      name: "may promise to its own leader, and to anybody once its timeout has expired",
       points: 1,
       hint: { none: "The contract states the rule." },
       why: "A refusal that protects no lease only delays the next election, or prevents it altogether.",
-      run: loyalty("promises"),
+      run: refusals("promises"),
     },
     {
       name: "counts the lease from when the heartbeat was sent",
@@ -59,7 +74,7 @@ export const exercise = exerciseWithPort(port, {
       name: "keeps the lease safe when the leader's clock is slow and a follower's is fast",
       points: 2,
       hint: 1,
-      why: "A fast follower's timeout expires after patience / (1 + ε) of real time, and a slow leader's clock shows only 1 − ε of that.",
+      why: "A fast follower's timeout expires after timeout / (1 + ε) of real time, and a slow leader's clock shows only 1 − ε of that.",
       run: lengths("safe length"),
     },
     {
@@ -73,14 +88,14 @@ export const exercise = exerciseWithPort(port, {
       name: withMajorities,
       points: 2,
       hint: 2,
-      why: "The lease must end as soon as the members that may no longer be loyal could elect another leader. Each member counts once, and other nodes do not count.",
+      why: "The lease must end as soon as the members whose timeouts may have expired could elect another leader. Each member counts once, and other nodes do not count.",
       run: endWithMajorities,
     },
     {
       name: withOtherQuorums,
       points: 1,
       hint: 2,
-      why: "Every phase-1 quorum must contain a loyal member. A phase-2 quorum of loyal members guarantees that, but a majority or a phase-1 quorum may not.",
+      why: "Every phase-1 quorum must contain a member that refuses other candidates. A phase-2 quorum of such members guarantees that, but a majority or a phase-1 quorum may not.",
       run: endWithOtherQuorums,
     },
     {
@@ -117,10 +132,10 @@ export const exercise = exerciseWithPort(port, {
     leaseUntil: {
       parameters: 4,
       without: [withMajorities, withOtherQuorums],
-      build: (until: (sentAt: Time, answeredAt: Time, patience: number, drift: number) => Time) => ({
+      build: (until: (sentAt: Time, answeredAt: Time, timeout: number, drift: number) => Time) => ({
         leaseFrom: (sentAt, answeredAt) =>
-          until(sentAt, answeredAt, anyPatience, 0) - until(0, 0, anyPatience, 0),
-        leaseLength: ({ patience, clockDrift }) => until(0, 0, patience, clockDrift),
+          until(sentAt, answeredAt, anyTimeout, 0) - until(0, 0, anyTimeout, 0),
+        leaseLength: ({ timeout, clockDrift }) => until(0, 0, timeout, clockDrift),
       }),
     },
   },

@@ -1,31 +1,36 @@
 import type { QuorumSystem } from "../../../../protocols/core/index.ts";
 import { defaultRules } from "../../../../protocols/multi-paxos/index.ts";
-import type { LedgerCommand, LedgerResult, LedgerState } from "../../../../protocols/services/index.ts";
 import { variationsOf, inPlaceOf } from "../../exercise.ts";
 import type { Answered, LeaseModule } from "./port.ts";
-import { latestHeartbeats, loyalSince } from "./timing.ts";
+import { latestHeartbeats, refusingSince } from "./timing.ts";
 
-const rules = defaultRules<LedgerState, LedgerCommand, LedgerResult>();
+const rules = defaultRules();
 
-const { isLoyal, leaseFrom, mayServe } = rules;
-
-const leaseLength: LeaseModule["leaseLength"] = ({ patience, clockDrift }) =>
-  rules.leaseLength(patience, clockDrift);
+const leaseLength: LeaseModule["leaseLength"] = ({ timeout, clockDrift }) =>
+  rules.leaseLength(timeout, clockDrift);
 
 export const reference: LeaseModule = {
-  isLoyal,
-  leaseFrom,
+  mustRefuse: (role, candidate) =>
+    role.kind === "following"
+      ? role.isTimerRunning && role.leader?.node !== candidate
+      : role.kind === "leading",
+  leaseFrom: rules.leaseFrom,
   leaseLength,
   leaseUntil(answers, quorums, terms) {
     const since = quorumSince(answers, quorums);
     return since === null ? null : since + leaseLength(terms);
   },
-  mayServe,
+  mayServe: ({ role, replica }, now) =>
+    role.kind === "leading" &&
+    role.lease !== null &&
+    role.prepared >= replica.configurations[0]!.number &&
+    replica.next >= role.lease.servesFrom &&
+    now < role.lease.until,
 };
 
-/** The latest time since which a phase-2 quorum has been loyal; null if there is none. */
+/** The latest time since which a phase-2 quorum has refused other candidates; null if there is none. */
 export const quorumSince = (answers: readonly Answered[], quorums: QuorumSystem): number | null =>
-  loyalSince(latestHeartbeats(answers, quorums), (loyal) => quorums.isPhase2Quorum(loyal));
+  refusingSince(latestHeartbeats(answers, quorums), (refusing) => quorums.isPhase2Quorum(refusing));
 
 export const lasting = (leaseLength: LeaseModule["leaseLength"]): Partial<LeaseModule> => ({
   leaseLength,
@@ -53,28 +58,28 @@ export const mutants = variationsOf(reference, {
   "counts the lease from the middle of the round trip": {
     leaseFrom: (sentAt, answeredAt) => Math.floor((sentAt + answeredAt) / 2),
   },
-  "ignores clock drift": lasting(({ patience }) => patience),
-  "allows only for the drift of the leader's clock": lasting(({ patience, clockDrift }) =>
-    Math.floor(patience * (1 - clockDrift)),
+  "ignores clock drift": lasting(({ timeout }) => timeout),
+  "allows only for the drift of the leader's clock": lasting(({ timeout, clockDrift }) =>
+    Math.floor(timeout * (1 - clockDrift)),
   ),
-  "allows only for the drift of the followers' clocks": lasting(({ patience, clockDrift }) =>
-    Math.floor(patience / (1 + clockDrift)),
+  "allows only for the drift of the followers' clocks": lasting(({ timeout, clockDrift }) =>
+    Math.floor(timeout / (1 + clockDrift)),
   ),
-  "assumes that the leader's clock is the fast one": lasting(({ patience, clockDrift }) =>
-    Math.floor((patience * (1 + clockDrift)) / (1 - clockDrift)),
+  "assumes that the leader's clock is the fast one": lasting(({ timeout, clockDrift }) =>
+    Math.floor((timeout * (1 + clockDrift)) / (1 - clockDrift)),
   ),
   "halves the lease, to be on the safe side": lasting((terms) =>
     Math.floor(reference.leaseLength(terms) / 2),
   ),
-  "multiplies the timeout by 1 − 2ε": lasting(({ patience, clockDrift }) =>
-    Math.max(0, Math.floor(patience * (1 - 2 * clockDrift) - 1)),
+  "multiplies the timeout by 1 − 2ε": lasting(({ timeout, clockDrift }) =>
+    Math.max(0, Math.floor(timeout * (1 - 2 * clockDrift) - 1)),
   ),
   "never grants a lease": lasting(() => 0),
-  "relies on a single loyal node": since((answers) => answers[0]?.sentAt),
+  "relies on the reply of a single node": since((answers) => answers[0]?.sentAt),
   "counts from the latest heartbeat": since((answers) =>
     answers.length === 0 ? null : Math.max(...times(answers)),
   ),
-  "requires all members to be loyal": since((answers, { acceptors }) => {
+  "requires replies from all members": since((answers, { acceptors }) => {
     const latest = acceptors.map((member) =>
       Math.max(...times(answers.filter(({ node }) => node === member))),
     );
@@ -95,22 +100,23 @@ export const mutants = variationsOf(reference, {
       isPhase2Quorum: (some) => quorums.isPhase2Quorum(some),
     }),
   ),
-  "relies on a phase-1 quorum of loyal nodes": since((answers, quorums) =>
+  "relies on a phase-1 quorum of replies": since((answers, quorums) =>
     quorumSince(answers, { ...quorums, isPhase2Quorum: (some) => quorums.isPhase1Quorum(some) }),
   ),
   "ends the lease when it begins": {
     leaseUntil: (answers, quorums) => quorumSince(answers, quorums),
   },
-  ...inPlaceOf("isLoyal", {
-    "is loyal to nobody": () => false,
-    "is loyal only as a leader": ({ kind }) => kind === "leading",
-    "stays loyal after its timeout has expired": ({ kind }) => kind !== "campaigning",
+  ...inPlaceOf("mustRefuse", {
+    "refuses nobody": () => false,
+    "refuses candidates only as a leader": ({ kind }) => kind === "leading",
+    "still refuses candidates after its timeout has expired": ({ kind }) => kind !== "campaigning",
     "refuses its promise to its own leader": (role) =>
-      role.kind === "leading" || (role.kind === "following" && role.isPatient),
-    "is loyal to nobody when it has just started": (role, node) =>
-      reference.isLoyal(role, node) &&
+      role.kind === "leading" || (role.kind === "following" && role.isTimerRunning),
+    "refuses nobody when it has just started": (role, node) =>
+      reference.mustRefuse(role, node) &&
       (role.kind === "leading" || (role.kind === "following" && role.leader !== null)),
-    "is loyal as a candidate": (role, node) => role.kind === "campaigning" || reference.isLoyal(role, node),
+    "refuses other candidates while it is a candidate itself": (role, node) =>
+      role.kind === "campaigning" || reference.mustRefuse(role, node),
   }),
   ...inPlaceOf("mayServe", {
     "serves reads without a lease": ({ role }) => role.kind === "leading",
@@ -118,13 +124,13 @@ export const mutants = variationsOf(reference, {
       role.kind === "leading" &&
       role.lease !== null &&
       role.lease.until > 0 &&
-      role.prepared >= replica.tenures[0]!.number &&
+      role.prepared >= replica.configurations[0]!.number &&
       replica.next >= role.lease.servesFrom,
     "serves a read at the very moment its lease ends": (state, now) => reference.mayServe(state, now - 1),
     "serves reads before it has applied the slots that its election reported": ({ role, replica }, now) =>
       role.kind === "leading" &&
       role.lease !== null &&
-      role.prepared >= replica.tenures[0]!.number &&
+      role.prepared >= replica.configurations[0]!.number &&
       now < role.lease.until,
     "serves reads before it has completed phase 1 with the current members": ({ role, replica }, now) =>
       role.kind === "leading" &&
@@ -133,10 +139,12 @@ export const mutants = variationsOf(reference, {
       now < role.lease.until,
     "never serves a read": () => false,
   }),
-  ...inPlaceOf("isLoyal", {
+  ...inPlaceOf("mustRefuse", {
     "treats leader 0 as no leader": (role, node) =>
-      role.kind === "following" && role.leader?.node === 0 ? role.isPatient : reference.isLoyal(role, node),
-    "never refuses candidate 0": (role, node) => node !== 0 && reference.isLoyal(role, node),
+      role.kind === "following" && role.leader?.node === 0
+        ? role.isTimerRunning
+        : reference.mustRefuse(role, node),
+    "never refuses candidate 0": (role, node) => node !== 0 && reference.mustRefuse(role, node),
   }),
   "treats a send time of 0 as missing": { leaseFrom: (sentAt, answeredAt) => sentAt || answeredAt },
 });

@@ -1,10 +1,22 @@
 import type { Duration, NodeId, QuorumSystem, Time } from "../../../../protocols/core/index.ts";
-import type { NodeState, Role } from "../../../../protocols/multi-paxos/index.ts";
+import type { Following, NodeState, Tenure } from "../../../../protocols/multi-paxos/index.ts";
 import type { LedgerCommand, LedgerResult, LedgerState } from "../../../../protocols/services/index.ts";
 import { portOfFunctions, quorumSystem, type QuorumSpec } from "../../port.ts";
 
-export type LeaseNode = NodeState<LedgerState, LedgerCommand, LedgerResult>;
-export type LeaseRole = Role<LedgerCommand>;
+type LibraryNode = NodeState<LedgerState, LedgerCommand, LedgerResult>;
+
+export type LeaseRole =
+  | Exclude<LibraryNode["role"], Following>
+  | (Omit<Following, "isPatient"> & { readonly isTimerRunning: boolean });
+
+type LeaseReplica = Omit<LibraryNode["replica"], "tenures"> & { readonly configurations: readonly Tenure[] };
+
+/** A node of the library, in the exercise's names. The stub declares only a few of its fields. */
+export interface LeaseNode extends Omit<LibraryNode, "role" | "replica" | "snapshot"> {
+  readonly role: LeaseRole;
+  readonly replica: LeaseReplica;
+  readonly snapshot: LeaseReplica;
+}
 
 export interface Answered {
   readonly node: NodeId;
@@ -14,13 +26,13 @@ export interface Answered {
 
 export interface Terms {
   /** The election timeout, during which a follower refuses candidates other than its leader. */
-  readonly patience: Duration;
+  readonly timeout: Duration;
   readonly clockDrift: number;
 }
 
 export interface LeaseModule {
   /** Whether a node in this role must refuse the candidate's prepare, because a lease may depend on that. */
-  readonly isLoyal: (role: LeaseRole, candidate: NodeId) => boolean;
+  readonly mustRefuse: (role: LeaseRole, candidate: NodeId) => boolean;
   readonly leaseFrom: (sentAt: Time, answeredAt: Time) => Time;
   readonly leaseLength: (terms: Terms) => Duration;
   readonly leaseUntil: (answers: readonly Answered[], quorums: QuorumSystem, terms: Terms) => Time | null;
@@ -33,8 +45,22 @@ export interface LeaseCalls extends Omit<LeaseModule, "leaseUntil"> {
 
 export const port = portOfFunctions<LeaseModule, LeaseCalls>(
   "lease.ts",
-  ["isLoyal", "leaseFrom", "leaseLength", "leaseUntil", "mayServe"],
+  ["mustRefuse", "leaseFrom", "leaseLength", "leaseUntil", "mayServe"],
   {
+    formerNames: {
+      mustRefuse: "isLoyal",
+      timeout: "patience",
+      isTimerRunning: "isPatient",
+      configurations: "tenures",
+    },
+    rules: ({ mustRefuse, leaseFrom, leaseLength, mayServe }) => ({
+      leaseRules: () => ({
+        isLoyal: mustRefuse,
+        leaseFrom,
+        leaseLength: (timeout: Duration, clockDrift: number) => leaseLength({ timeout, clockDrift }),
+        mayServe,
+      }),
+    }),
     calls: {
       leaseUntil: ({ leaseUntil }, answers, quorums, terms) =>
         leaseUntil(answers, quorumSystem(quorums), terms),

@@ -1,11 +1,11 @@
-/** `isLoyal` and `mayServe`: the two functions that read a node's state. */
+/** `mustRefuse` and `mayServe`: the two functions that read a node's state. */
 import * as fc from "fast-check";
 import { emptyArray, majority, nodes, type NodeId } from "../../../../protocols/core/index.ts";
 import { multiPaxos, noOp, type Lease, type Tenure } from "../../../../protocols/multi-paxos/index.ts";
 import { wardLedger } from "../../../../protocols/services/index.ts";
 import { generated } from "../../generated.ts";
 import { range } from "../../labels.ts";
-import { campaigning, following, leading } from "../../node-roles.ts";
+import { campaigning, leading } from "../../node-roles.ts";
 import { sparseOf } from "../../slots.ts";
 import type { Trial } from "../../trial.ts";
 import type { LeaseCalls, LeaseNode, LeaseRole } from "./port.ts";
@@ -16,15 +16,26 @@ export const leaseOf = (until: number, servesFrom = 0): Lease => ({
   until,
 });
 
-export const initialState: LeaseNode = multiPaxos({
-  quorums: majority(nodes(3)),
-  service: wardLedger,
-}).initial(0);
+export const following = (leader: NodeId | null, isTimerRunning: boolean): LeaseRole => ({
+  kind: "following",
+  leader: leader === null ? null : { round: 2, node: leader },
+  isTimerRunning,
+});
+
+const fresh = multiPaxos({ quorums: majority(nodes(3)), service: wardLedger }).initial(0);
+const { tenures: configurations, ...freshReplica } = fresh.replica;
+
+export const initialState: LeaseNode = {
+  ...fresh,
+  replica: { ...freshReplica, configurations },
+  snapshot: { ...freshReplica, configurations },
+  role: following(null, true),
+};
 
 const ids = [1, 2, 0, 226];
 const pairs = ids.flatMap((node) => ids.map((candidate) => [node, candidate] as const));
 
-export const loyalty = generated<LeaseCalls, readonly [NodeId, NodeId], null>({
+export const refusals = generated<LeaseCalls, readonly [NodeId, NodeId], null>({
   labels: () => null,
   examples: pairs,
   inputs: fc.tuple(fc.nat(12), fc.nat(12)),
@@ -33,14 +44,18 @@ export const loyalty = generated<LeaseCalls, readonly [NodeId, NodeId], null>({
     [1, 2 ** 16 + 1],
     [2 ** 16 + 1, 2 ** 16 + 1],
   ],
-  faults: { isLoyal: "refuses" },
+  faults: { mustRefuse: "refuses" },
   play(module, [node, candidate], trial) {
-    const ask = (who: string, role: LeaseRole, isLoyal: boolean): boolean =>
+    const ask = (who: string, role: LeaseRole, mustRefuse: boolean): boolean =>
       trial.probe(() =>
-        trial.check(isLoyal ? "refuses" : "promises", module.isLoyal(role, candidate) === isLoyal, () => ({
-          sentence: `Node ${candidate} sends a prepare to ${who}, and isLoyal returns ${!isLoyal}.`,
-          expected: `${isLoyal}, because the node ${isLoyal ? "must refuse" : "may promise"}`,
-        })),
+        trial.check(
+          mustRefuse ? "refuses" : "promises",
+          module.mustRefuse(role, candidate) === mustRefuse,
+          () => ({
+            sentence: `Node ${candidate} sends a prepare to ${who}, and mustRefuse returns ${!mustRefuse}.`,
+            expected: `${mustRefuse}, because the node ${mustRefuse ? "must refuse" : "may promise"}`,
+          }),
+        ),
       );
     ask(
       `a follower of node ${node} whose timeout is still running`,
@@ -70,11 +85,11 @@ const moments = fc.record({
   next: fc.constantFrom<number>(0, 1, 9, 10, 100),
   /** How far `next` is above the lease's `servesFrom`. */
   applied: fc.constantFrom(0, 0, 0, 1, 8, -1, -9),
-  /** The role's `prepared`, relative to the number of the tenure (configuration) that is in force. */
+  /** The role's `prepared`, relative to the number of the configuration that is in force. */
   prepared: fc.constantFrom(0, 0, 0, 1, 2, -1),
-  tenure: fc.constantFrom<number>(0, 1, 10),
-  laterTenures: fc.nat(2),
-  /** The distance in slots between tenures. */
+  configuration: fc.constantFrom<number>(0, 1, 10),
+  laterConfigurations: fc.nat(2),
+  /** The distance in slots between configurations. */
   gap: fc.constantFrom(3, 1),
   // The remaining fields must make no difference.
   node: fc.constantFrom(0, 1),
@@ -95,8 +110,8 @@ const servable: Moment = {
   next: 10,
   applied: 0,
   prepared: 0,
-  tenure: 0,
-  laterTenures: 1,
+  configuration: 0,
+  laterConfigurations: 1,
   gap: 3,
   node: 0,
   unapplied: 0,
@@ -111,14 +126,14 @@ const overflows: readonly Moment[] = [
   { ...servable, epoch: "overflow", left: -1 },
   { ...servable, next: 2 ** 24, applied: 1 },
   { ...servable, next: 2 ** 24 - 1, applied: -1 },
-  { ...servable, next: 2 ** 24, tenure: 2 ** 16 - 1, prepared: 1 },
-  { ...servable, next: 2 ** 24, tenure: 2 ** 16, prepared: -1 },
+  { ...servable, next: 2 ** 24, configuration: 2 ** 16 - 1, prepared: 1 },
+  { ...servable, next: 2 ** 24, configuration: 2 ** 16, prepared: -1 },
 ];
 
-function tenuresOf({ tenure, laterTenures, next, gap }: Moment): readonly Tenure[] {
+function configurationsOf({ configuration, laterConfigurations, next, gap }: Moment): readonly Tenure[] {
   // Slot 0 always belongs to the initial members.
-  const first = next === 0 ? 0 : tenure;
-  return nodes(1 + laterTenures).map((nth) => ({
+  const first = next === 0 ? 0 : configuration;
+  return nodes(1 + laterConfigurations).map((nth) => ({
     number: first + nth,
     from: first + nth === 0 ? 0 : Math.max(1, next + gap * nth - (nth === 0 ? gap - 1 : 0)),
     membership: first + nth === 0 ? { kind: "initial" } : { kind: "majority", nodes: [0, 1, 3 + nth] },
@@ -144,7 +159,7 @@ function nodeOf(moment: Moment, lease: Lease | null, prepared: number): LeaseNod
     "idle follower": following(null, false),
     candidate: campaigning(node),
   };
-  const replica = { ...initialState.replica, next, tenures: tenuresOf(moment) };
+  const replica = { ...initialState.replica, next, configurations: configurationsOf(moment) };
   const logStart = Math.max(0, next - 1);
   return {
     ...initialState,
@@ -162,9 +177,9 @@ function nodeOf(moment: Moment, lease: Lease | null, prepared: number): LeaseNod
 
 function play(module: LeaseCalls, moment: Moment, trial: Trial, start: number): void {
   const { next, lease: kind } = moment;
-  const tenures = tenuresOf(moment);
-  const { number } = tenures[0]!;
-  const prepared = Math.max(0, number + Math.min(moment.prepared, moment.laterTenures));
+  const configurations = configurationsOf(moment);
+  const { number } = configurations[0]!;
+  const prepared = Math.max(0, number + Math.min(moment.prepared, moment.laterConfigurations));
   const servesFrom = Math.max(0, next - moment.applied);
   // Time 0 is falsy, and after two hours, the microseconds no longer fit into 32 bits.
   const end = {
@@ -206,12 +221,12 @@ function play(module: LeaseCalls, moment: Moment, trial: Trial, start: number): 
   else if (prepared < number)
     staleRead(
       "up to date",
-      `${facts}, but has completed phase 1 only for tenure ${prepared}, while tenure ${number} is in force`,
+      `${facts}, but has completed phase 1 only for configuration ${prepared}, while configuration ${number} is in force`,
       "an earlier leader, with the new members alone, gets a write chosen",
     );
   else
     trial.check("serves", mayServe, () => ({
-      sentence: `${facts}. Its replica.next is ${next} and servesFrom is ${servesFrom}. It has completed phase 1 for tenure ${prepared}, and the tenures are numbered [${tenures.map((one) => one.number).join(", ")}], of which the first is in force. ${moment.unapplied > 0 ? "Later slots are in flight, and " : ""}mayServe returns false.`,
+      sentence: `${facts}. Its replica.next is ${next} and servesFrom is ${servesFrom}. It has completed phase 1 for configuration ${prepared}, and the configurations are numbered [${configurations.map((one) => one.number).join(", ")}], of which the first is in force. ${moment.unapplied > 0 ? "Later slots are in flight, and " : ""}mayServe returns false.`,
       expected: "true",
     }));
 }

@@ -7,19 +7,19 @@ import * as fc from "fast-check";
 import type { NodeId, Time } from "../../../../protocols/core/index.ts";
 import type { Run } from "../../exercise.ts";
 import { generated } from "../../generated.ts";
-import { following, leading } from "../../node-roles.ts";
+import { leading } from "../../node-roles.ts";
 import { quorumSystem } from "../../port.ts";
 import { membersText, nodesText } from "../../quorum-specs.ts";
 import type { Trial } from "../../trial.ts";
 import type { Answered, LeaseCalls, LeaseNode } from "./port.ts";
-import { initialState, leaseOf } from "./roles.ts";
+import { following, initialState, leaseOf } from "./roles.ts";
 import {
   answersOf,
   flexibleQuorums,
   heartbeats,
   latestHeartbeats,
   latestText,
-  loyalSince,
+  refusingSince,
   majorities,
   redated,
   safeLength,
@@ -47,8 +47,8 @@ function leaseEnd(
   const { quorums: spec, terms } = heard;
   if (callsLeaseUntil) return module.leaseUntil(answers, spec, terms);
   const quorums = quorumSystem(spec);
-  const since = loyalSince(latestHeartbeats(redated(module, answers), spec), (loyal) =>
-    quorums.isPhase2Quorum(loyal),
+  const since = refusingSince(latestHeartbeats(redated(module, answers), spec), (refusing) =>
+    quorums.isPhase2Quorum(refusing),
   );
   return since === null ? null : since + module.leaseLength(terms);
 }
@@ -75,19 +75,22 @@ function play(module: LeaseCalls, takeover: Takeover, trial: Trial, origin: Time
 
   const latest = latestHeartbeats(answers, spec);
   const timeoutOf = (node: NodeId): Time => (latest.get(node) ?? -Infinity) + safeLength(terms);
-  const isPatient = (node: NodeId): boolean => now <= timeoutOf(node);
+  const isTimerRunning = (node: NodeId): boolean => now <= timeoutOf(node);
   const promises = (candidate: NodeId): readonly NodeId[] =>
     followers.filter(
       (node) =>
         node === candidate ||
-        !module.isLoyal(following(restarts || !latest.has(node) ? null : leader, isPatient(node)), candidate),
+        !module.mustRefuse(
+          following(restarts || !latest.has(node) ? null : leader, isTimerRunning(node)),
+          candidate,
+        ),
     );
   const quorums = quorumSystem(spec);
-  // A loyal follower refuses only prepares, so once the rival is elected, every follower accepts its write. The write is chosen
+  // A follower refuses only prepares, so once the rival is elected, every follower accepts its write. The write is chosen
   // only if the followers form a phase-2 quorum.
   if (!quorums.isPhase2Quorum(followers)) return;
   const rival = trial.probe(() =>
-    followers.find((node) => !isPatient(node) && quorums.isPhase1Quorum(promises(node))),
+    followers.find((node) => !isTimerRunning(node) && quorums.isPhase1Quorum(promises(node))),
   );
   if (rival === undefined) return;
 
@@ -127,6 +130,6 @@ export const takeoverRuns = (count: number): Run<LeaseCalls> =>
     labels: usualOrigin,
     inputs: takeovers,
     count,
-    faults: { isLoyal: rule, leaseFrom: rule, leaseLength: rule, leaseUntil: rule, mayServe: rule },
+    faults: { mustRefuse: rule, leaseFrom: rule, leaseLength: rule, leaseUntil: rule, mayServe: rule },
     play,
   })(rule);

@@ -8,17 +8,17 @@ import { membersText } from "../../quorum-specs.ts";
 import type { Trial } from "../../trial.ts";
 import type { Answered, LeaseCalls, Terms } from "./port.ts";
 
-/** How far the slowest clock advances while the fastest one counts `patience`. */
-export const safeLength = ({ patience, clockDrift }: Terms): number =>
-  (patience * (1 - clockDrift)) / (1 + clockDrift);
+/** How far the slowest clock advances while the fastest one counts `timeout`. */
+export const safeLength = ({ timeout, clockDrift }: Terms): number =>
+  (timeout * (1 - clockDrift)) / (1 + clockDrift);
 
 /**
  * Chosen so that the safe length is never a whole number unless the drift is 0. Floating-point errors therefore cannot change how
  * it is rounded.
  */
-const allTerms = [100_000, 1_000, 250_000, 123_457, 5_000_000_000].flatMap((patience) =>
+const allTerms = [100_000, 1_000, 250_000, 123_457, 5_000_000_000].flatMap((timeout) =>
   [0.1, 0, 0.05, 0.001, 0.0001, 0.02, 0.2, 0.5, 0.000_012_3].map((clockDrift): Terms => ({
-    patience,
+    timeout,
     clockDrift,
   })),
 );
@@ -53,7 +53,7 @@ export const lengths = generated<LeaseCalls, Terms, null>({
     const length = module.leaseLength(terms);
     const max = Math.floor(safeLength(terms));
     const explain = (problem: string) => ({
-      sentence: `With a patience of ${terms.patience} µs and a drift of ${terms.clockDrift}, leaseLength returns ${length}, which is ${problem}.`,
+      sentence: `With a timeout of ${terms.timeout} µs and a drift of ${terms.clockDrift}, leaseLength returns ${length}, which is ${problem}.`,
       expected: `a whole number from ${max - 2} to ${max}`,
     });
     trial.check("safe length", length <= safeLength(terms), () => explain("too long"));
@@ -157,9 +157,9 @@ export function latestHeartbeats(
 }
 
 /** The latest time t such that enough members have answered a heartbeat that was sent at t or later. Null if there is none. */
-export function loyalSince(
+export function refusingSince(
   latest: ReadonlyMap<NodeId, Time>,
-  isEnough: (loyal: readonly NodeId[]) => boolean,
+  isEnough: (refusing: readonly NodeId[]) => boolean,
 ): Time | null {
   const members = [...latest.keys()].sort((a, b) => a - b);
   const times = [...latest.values()].sort((a, b) => b - a);
@@ -191,10 +191,10 @@ function checkEnd(
   const allowedBy = (dated: readonly Answered[]): readonly (Time | null)[] => {
     const latest = latestHeartbeats(dated, spec);
     return [
-      loyalSince(latest, (loyal) => quorums.isPhase2Quorum(loyal)),
-      loyalSince(
+      refusingSince(latest, (refusing) => quorums.isPhase2Quorum(refusing)),
+      refusingSince(
         latest,
-        (loyal) => !quorums.isPhase1Quorum(acceptors.filter((node) => !loyal.includes(node))),
+        (refusing) => !quorums.isPhase1Quorum(acceptors.filter((node) => !refusing.includes(node))),
       ),
     ].map((since) => (since === null ? null : since + length));
   };
@@ -212,7 +212,7 @@ function checkEnd(
       .map((end) => (end === null ? "null" : `${end} (${end - length} + ${length})`))
       .join(" or "),
     ...(!isTooLong && {
-      why: "While enough members are loyal, nobody else can be elected. A lease that ends earlier turns away reads that the leader could have served.",
+      why: "While enough members refuse other candidates, nobody else can be elected. A lease that ends earlier turns away reads that the leader could have served.",
     }),
   }));
 }

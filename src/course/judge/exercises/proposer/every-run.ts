@@ -3,10 +3,10 @@ import {
   singleDecreePhrases,
   type ProposerRole,
   type ProposerTransition,
-  separateRoles,
 } from "../../../../protocols/single-decree/index.ts";
 import type { Run } from "../../exercise.ts";
 import { modelCheck } from "../../model-check.ts";
+import { paxosModel } from "../../run-names.ts";
 import { sentIn } from "./effects.ts";
 import type { ProposerCalls, Situation } from "./port.ts";
 
@@ -36,6 +36,6 @@ export const everyRun: Run<ProposerCalls> = (module) => {
     onRetry: (state) => ({ state, effects: [] }),
     onLearned: (state) => ({ state, effects: [] }),
   };
-  const model = separateRoles({ acceptors: 3, proposers: 2, ballots: 2, nacks: "unsaid" }, { proposer });
+  const model = paxosModel({ acceptors: 3, proposers: 2, ballots: 2, nacks: "unsaid" }, { proposer });
   return modelCheck(model, singleDecreePhrases);
 };

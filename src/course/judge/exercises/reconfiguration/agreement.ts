@@ -12,7 +12,7 @@ import { quorumSystem, type QuorumSpec } from "../../port.ts";
 import { nodesText } from "../../quorum-specs.ts";
 import type { Trial } from "../../trial.ts";
 import {
-  firstTenure,
+  firstConfiguration,
   flexibleQuorums,
   joints,
   majorities,
@@ -35,7 +35,7 @@ interface Schedule {
 
 /** What a leader knows about the contested slot. */
 interface View {
-  readonly tenures: readonly Tenure[];
+  readonly configurations: readonly Tenure[];
   /** The nodes that it sends its messages to. */
   readonly asked: NodeSet;
   /** The minimal sets of nodes that this leader regards as phase-2 quorums. */
@@ -54,19 +54,24 @@ function viewOf(
     trial.note(() => `Slot ${chosenIn + nth} makes the members ${membershipText(membership, initial)}.`);
     return { number: nth + 1, from: module.inForceFrom(chosenIn + nth, window), membership };
   });
-  const known = [firstTenure, ...applied];
-  const tenures = known.slice(known.findLastIndex(({ from }) => from <= next));
-  const asked = [...new Set(module.asksWhom(tenures, next, initial))].sort((a, b) => a - b);
-  const tenure = module.governs(tenures, slot);
-  if (!tenures.some((one) => sameData(one, tenure))) return { tenures, asked, quorums: [] };
-  const spec = specOf(tenure.membership, initial);
+  const known = [firstConfiguration, ...applied];
+  const configurations = known.slice(known.findLastIndex(({ from }) => from <= next));
+  const asked = [...new Set(module.prepareRecipients(configurations, next, initial))].sort((a, b) => a - b);
+  const configuration = module.configurationAt(configurations, slot);
+  if (!configurations.some((one) => sameData(one, configuration)))
+    return { configurations, asked, quorums: [] };
+  const spec = specOf(configuration.membership, initial);
   const nodes = new Set(known.flatMap(({ membership }) => specOf(membership, initial).acceptors));
   const reached = asked.filter((node) => nodes.has(node));
   const voters = trial.probe(() => reached.filter((node) => module.hasVote(node, spec)));
   for (const node of voters.filter((one) => !spec.acceptors.includes(one)))
     trial.note(() => `hasVote gives node ${node} a vote, although it is not a member.`);
   const system = quorumSystem(spec);
-  return { tenures, asked: reached, quorums: minimalSubsets(voters, (some) => system.isPhase2Quorum(some)) };
+  return {
+    configurations,
+    asked: reached,
+    quorums: minimalSubsets(voters, (some) => system.isPhase2Quorum(some)),
+  };
 }
 
 function play(
@@ -85,13 +90,13 @@ function play(
     );
     return viewOf(module, schedule, slot, next, trial);
   }) as [View, View];
-  const mayPropose = ({ tenures }: View, promises: NodeSet): boolean =>
-    module.mayPropose(tenures, slot, promises, initial);
+  const mayPropose = ({ configurations }: View, promises: NodeSet): boolean =>
+    module.mayPropose(configurations, slot, promises, initial);
 
   trial.note(() => `A runs phase 1, and all the nodes that it asks promise.`);
   const isPrepared = mayPropose(a, a.asked);
   const isLive = trial.check("agreement", isPrepared && a.quorums.length > 0, () => ({
-    sentence: `Leader A gets nothing chosen in slot ${slot}, although all the nodes that it asks, ${nodesText(a.asked)}, reply: ${isPrepared ? "governs and hasVote leave it no phase-2 quorum" : "mayPropose finds their promises insufficient"}.`,
+    sentence: `Leader A gets nothing chosen in slot ${slot}, although all the nodes that it asks, ${nodesText(a.asked)}, reply: ${isPrepared ? "configurationAt and hasVote leave it no phase-2 quorum" : "mayPropose finds their promises insufficient"}.`,
     expected: "a leader that hears from everybody gets its value chosen",
     why: "Safety is not enough: the log must go on growing across a reconfiguration.",
   }));
@@ -126,7 +131,13 @@ function runs(
     lags: fc.tuple(lag, lag),
   });
   const rule = "agreement";
-  const faults = { inForceFrom: rule, governs: rule, hasVote: rule, asksWhom: rule, mayPropose: rule };
+  const faults = {
+    inForceFrom: rule,
+    configurationAt: rule,
+    hasVote: rule,
+    prepareRecipients: rule,
+    mayPropose: rule,
+  };
   const search = (runCount: number): Run<ReconfigurationCalls> =>
     generated({ labels: valueLabels, inputs, count: runCount, faults, play })(rule);
   return allOf(search(25), ifSuspect(search(count)));

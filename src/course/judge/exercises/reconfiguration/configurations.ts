@@ -60,12 +60,12 @@ export const joints: readonly Membership[] = [
   { kind: "joint", old: [10], new: [4, 0, 5, 1] },
 ];
 
-export const firstTenure: Tenure = { number: 0, from: 0, membership: { kind: "initial" } };
+export const firstConfiguration: Tenure = { number: 0, from: 0, membership: { kind: "initial" } };
 
-export const tenuresText = (tenures: readonly Tenure[]): string =>
-  tenures.length === 1
-    ? `The only tenure begins at slot ${tenures[0]!.from}`
-    : `The tenures begin at slots ${tenures.map(({ from }) => from).join(", ")}`;
+export const configurationsText = (configurations: readonly Tenure[]): string =>
+  configurations.length === 1
+    ? `The only configuration begins at slot ${configurations[0]!.from}`
+    : `The configurations begin at slots ${configurations.map(({ from }) => from).join(", ")}`;
 
 /** Describes the members of a configuration and their quorums, as in "{0, 1, 2}, with majority quorums". */
 export const membershipText = (membership: Membership, initial: QuorumSpec): string =>
@@ -73,21 +73,20 @@ export const membershipText = (membership: Membership, initial: QuorumSpec): str
     ? `${nodesText(membership.old)} jointly with ${nodesText(membership.new)}, with a majority of each`
     : membersText(specOf(membership, initial));
 
-function quorumsOfSource(tenures: readonly Tenure[], initial: QuorumSpec): string {
-  const branches = new Map(
-    tenures.map(({ membership }) => [
-      `m.kind === "${membership.kind}"${membership.kind === "joint" ? ` && m.old.length === ${membership.old.length}` : ""}`,
-      membership.kind === "majority" ? "core.majority(m.nodes)" : quorumsSource(specOf(membership, initial)),
-    ]),
-  );
-  const last = branches.size - 1;
-  return `(m) => ${[...branches].map(([test, source], nth) => (nth === last ? source : `${test} ? ${source} : `)).join("")}`;
+function quorumsOfSource(configurations: readonly Tenure[], initial: QuorumSpec): string {
+  const branches = configurations.flatMap(({ membership }) => {
+    if (membership.kind === "initial") return [];
+    return membership.kind === "majority"
+      ? `m.kind === "majority" ? core.majority(m.nodes) : `
+      : `m.kind === "joint" && m.old.length === ${membership.old.length} ? ${quorumsSource(specOf(membership, initial))} : `;
+  });
+  return `(${branches.length === 0 ? "" : "m"}) => ${[...new Set(branches)].join("")}${quorumsSource(initial)}`;
 }
 
 export const sources: CallSources<ReconfigurationCalls> = {
   hasVote: (_, node, quorums) => `hasVote(${node}, ${quorumsSource(quorums)})`,
-  asksWhom: (source, tenures, from, initial) =>
-    `asksWhom(${source(tenures)}, ${from}, ${quorumsOfSource(tenures, initial)})`,
-  mayPropose: (source, tenures, slot, promises, initial) =>
-    `mayPropose(${source(tenures)}, ${slot}, ${source(promises)}, ${quorumsOfSource(tenures, initial)})`,
+  prepareRecipients: (source, configurations, from, initial) =>
+    `prepareRecipients(${source(configurations)}, ${from}, ${quorumsOfSource(configurations, initial)})`,
+  mayPropose: (source, configurations, slot, promises, initial) =>
+    `mayPropose(${source(configurations)}, ${slot}, ${source(promises)}, ${quorumsOfSource(configurations, initial)})`,
 };

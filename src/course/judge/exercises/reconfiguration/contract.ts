@@ -9,14 +9,14 @@ import { quorumSystem, type QuorumSpec } from "../../port.ts";
 import { nodesText } from "../../quorum-specs.ts";
 import type { Trial } from "../../trial.ts";
 import {
-  firstTenure,
+  firstConfiguration,
   flexibleQuorums,
   joints,
   majorities,
   memberLists,
   membershipText,
   simpleMemberships,
-  tenuresText,
+  configurationsText,
 } from "./configurations.ts";
 import { specOf, type ReconfigurationCalls } from "./port.ts";
 
@@ -65,20 +65,20 @@ export const votes = generated<ReconfigurationCalls, QuorumSpec, null>({
   },
 })("members vote");
 
-/** A node's tenures, and a slot in one of them. A tenure is a configuration together with the slot from which it is in force. */
+/** A node's configurations, and a slot in one of them. */
 interface Situation {
-  readonly tenures: readonly Tenure[];
+  readonly configurations: readonly Tenure[];
   readonly initial: QuorumSpec;
   readonly slot: Slot;
-  /** The index of the tenure that is in force in `slot`. */
+  /** The index of the configuration that is in force in `slot`. */
   readonly current: number;
-  /** A bit mask that selects some of that tenure's members. */
+  /** A bit mask that selects some of that configuration's members. */
   readonly someMembers: number;
   readonly nonMembers: readonly NodeId[];
 }
 
-/** The check of one function, on lists of tenures that are made of these quorums and memberships. */
-function onTenures(
+/** The check of one function, on lists of configurations that are made of these quorums and memberships. */
+function onConfigurations(
   {
     call,
     rule,
@@ -99,23 +99,23 @@ function onTenures(
       fc.array(change, { maxLength: 2 }),
       fc.array(change, { maxLength: 7 }),
     ),
-    // A node forgets the tenures whose slots it has applied, so the first number need not be 0.
+    // A node forgets the configurations whose slots it has applied, so the first number need not be 0.
     firstNumber: fc.constantFrom<number>(0, 0, 1, 8),
     nth: fc.nat(7),
     offset: fc.constantFrom(0, 5_000, 1),
     someMembers: fc.nat(31),
     nonMembers: fc.oneof(fc.constantFrom([], everybody), fc.subarray(everybody)),
   });
-  // A correct `asksWhom` may visit every slot up to the last tenure.
-  const farGap = (call === "asksWhom" ? 1_000 : 2 ** 32) - 10;
+  // A correct `prepareRecipients` may visit every slot up to the last configuration.
+  const farGap = (call === "prepareRecipients" ? 1_000 : 2 ** 32) - 10;
   return generated({
     labels: (random) => 10 * random.integer(2, 3),
     inputs,
     count,
     large: [
-      // The first and the last of many tenures.
+      // The first and the last of many configurations.
       ...[0, 70].map((nth) => ({ length: 70, gap: 4, firstNumber: 0, nth })),
-      // Two tenures, of which the second overflows with its number and with its first slot.
+      // Two configurations, of which the second overflows with its number and with its first slot.
       ...[0, 1].map((nth) => ({ length: 2, gap: farGap, firstNumber: 2 ** 16 - 1, nth })),
     ].map(({ length, gap, firstNumber, nth }) => ({
       initial: initials[0]!,
@@ -131,44 +131,47 @@ function onTenures(
     })),
     faults: { [call]: rule },
     play(module: ReconfigurationCalls, { changes, firstNumber, nth, offset, ...rest }, trial, start: Slot) {
-      const tenures: Tenure[] = firstNumber === 0 || changes.length === 0 ? [firstTenure] : [];
+      const configurations: Tenure[] = firstNumber === 0 || changes.length === 0 ? [firstConfiguration] : [];
       for (const { membership, gap } of changes) {
-        const last = tenures.at(-1);
+        const last = configurations.at(-1);
         const [number, from] = last === undefined ? [firstNumber, start] : [last.number + 1, last.from + gap];
-        tenures.push({ number, from, membership });
+        configurations.push({ number, from, membership });
       }
-      const current = nth % tenures.length;
-      const slot = Math.min(tenures[current]!.from + offset, (tenures[current + 1]?.from ?? Infinity) - 1);
-      play(module, { ...rest, tenures, slot, current }, trial);
+      const current = nth % configurations.length;
+      const slot = Math.min(
+        configurations[current]!.from + offset,
+        (configurations[current + 1]?.from ?? Infinity) - 1,
+      );
+      play(module, { ...rest, configurations, slot, current }, trial);
     },
   })(rule);
 }
 
-export const inForce = onTenures(
-  { call: "governs", rule: "in force", count: 160 },
+export const inForce = onConfigurations(
+  { call: "configurationAt", rule: "in force", count: 160 },
   majorities.slice(0, 1),
   [...simpleMemberships.slice(1, 3), ...joints],
-  (module, { tenures, slot, current }, trial) => {
-    const tenure = module.governs(tenures, slot);
-    const isKnown = tenures.some((one) => sameData(one, tenure));
-    trial.check("in force", sameData(tenure, tenures[current]), () => ({
-      sentence: `${tenuresText(tenures)}. For slot ${slot}, governs returns ${isKnown ? `the one that begins at slot ${tenure.from}` : "a tenure that is none of these"}.`,
-      expected: literal(tenures[current]),
+  (module, { configurations, slot, current }, trial) => {
+    const configuration = module.configurationAt(configurations, slot);
+    const isKnown = configurations.some((one) => sameData(one, configuration));
+    trial.check("in force", sameData(configuration, configurations[current]), () => ({
+      sentence: `${configurationsText(configurations)}. For slot ${slot}, configurationAt returns ${isKnown ? `the one that begins at slot ${configuration.from}` : "a configuration that is none of these"}.`,
+      expected: literal(configurations[current]),
     }));
   },
 );
 
-export const recipients = onTenures(
-  { call: "asksWhom", rule: "asks", count: 200 },
+export const recipients = onConfigurations(
+  { call: "prepareRecipients", rule: "asks", count: 200 },
   [...majorities, ...flexibleQuorums],
   [...simpleMemberships, ...joints],
-  (module, { tenures, initial, slot, current }, trial) => {
-    const members = tenures.map(({ membership }) => specOf(membership, initial).acceptors);
+  (module, { configurations, initial, slot, current }, trial) => {
+    const members = configurations.map(({ membership }) => specOf(membership, initial).acceptors);
     const wanted = [...new Set(members.slice(current).flat())];
-    const asked = module.asksWhom(tenures, slot, initial);
+    const asked = module.prepareRecipients(configurations, slot, initial);
     const isComplete = wanted.every((node) => asked.includes(node));
     trial.check("asks", isComplete && asked.length === wanted.length, () => ({
-      sentence: `${tenuresText(tenures)}, with the members ${members.map(nodesText).join(", ")}. For slot ${slot} and all later slots, asksWhom returns ${literal(asked)}.`,
+      sentence: `${configurationsText(configurations)}, with the members ${members.map(nodesText).join(", ")}. For slot ${slot} and all later slots, prepareRecipients returns ${literal(asked)}.`,
       expected: `the nodes ${nodesText(wanted)}, each once, in any order`,
       ...(isComplete && {
         why: "A second prepare to the same node is wasted, and so is one to a node that has no vote in any of these slots.",
@@ -178,22 +181,27 @@ export const recipients = onTenures(
 );
 
 const proposals = (rule: string, initials: readonly QuorumSpec[], memberships: readonly Membership[]) =>
-  onTenures({ call: "mayPropose", rule, count: 400 }, initials, memberships, (module, situation, trial) => {
-    const { tenures, initial, slot, current, someMembers, nonMembers } = situation;
-    const { membership } = tenures[current]!;
-    const quorums = quorumSystem(specOf(membership, initial));
-    const members = quorums.acceptors.filter((_, nth) => (someMembers >> nth) % 2 === 1);
-    const others = nonMembers.filter((node) => !quorums.acceptors.includes(node));
-    const promises = [...members, ...others].sort((a, b) => a - b);
-    const isEnough = quorums.isPhase1Quorum(members);
-    trial.check(rule, module.mayPropose(tenures, slot, promises, initial) === isEnough, () => ({
-      sentence: `${tenuresText(tenures)}. In slot ${slot}, the members are ${membershipText(membership, initial)}. With promises from ${nodesText(promises)}, mayPropose returns ${!isEnough}.`,
-      expected: String(isEnough),
-      ...(isEnough && {
-        why: "A phase-1 quorum of the slot's own members is enough. A leader that waits for more is blocked by nodes that may have failed or left for good.",
-      }),
-    }));
-  });
+  onConfigurations(
+    { call: "mayPropose", rule, count: 400 },
+    initials,
+    memberships,
+    (module, situation, trial) => {
+      const { configurations, initial, slot, current, someMembers, nonMembers } = situation;
+      const { membership } = configurations[current]!;
+      const quorums = quorumSystem(specOf(membership, initial));
+      const members = quorums.acceptors.filter((_, nth) => (someMembers >> nth) % 2 === 1);
+      const others = nonMembers.filter((node) => !quorums.acceptors.includes(node));
+      const promises = [...members, ...others].sort((a, b) => a - b);
+      const isEnough = quorums.isPhase1Quorum(members);
+      trial.check(rule, module.mayPropose(configurations, slot, promises, initial) === isEnough, () => ({
+        sentence: `${configurationsText(configurations)}. In slot ${slot}, the members are ${membershipText(membership, initial)}. With promises from ${nodesText(promises)}, mayPropose returns ${!isEnough}.`,
+        expected: String(isEnough),
+        ...(isEnough && {
+          why: "A phase-1 quorum of the slot's own members is enough. A leader that waits for more is blocked by nodes that may have failed or left for good.",
+        }),
+      }));
+    },
+  );
 
 export const withMajorities = proposals("majority promises", majorities, simpleMemberships);
 export const withOtherQuorums = proposals("flexible promises", flexibleQuorums, [

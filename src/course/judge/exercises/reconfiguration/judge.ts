@@ -13,12 +13,11 @@ const anyChanges = "chooses exactly one value per slot through a series of recon
 /** Lamport, *Paxos Made Simple*, end of section 3; Lamport, Malkhi and Zhou, *Reconfiguring a State Machine* (2010). */
 export const exercise = exerciseWithPort(port, {
   harm: "two different values are chosen in one slot",
-  lessonExports: { reconfigurationRules: () => ({}) },
   answers: {
     inForceFrom: slot,
-    governs: tenure,
+    configurationAt: tenure,
     hasVote: boolean(),
-    asksWhom: nodeIds,
+    prepareRecipients: nodeIds,
     mayPropose: boolean(),
   },
   sources,
@@ -76,7 +75,7 @@ export const exercise = exerciseWithPort(port, {
       name: anyChanges,
       points: 2,
       isRun: true,
-      why: "Leaders that have applied different prefixes of the log know different tenures, and must still use intersecting quorums in every slot.",
+      why: "Leaders that have applied different prefixes of the log know different configurations, and must still use intersecting quorums in every slot.",
       run: severalChanges,
     },
   ],
@@ -88,10 +87,10 @@ export const exercise = exerciseWithPort(port, {
       without: [anyQuorums, anyChanges],
       build: (
         mayPropose: (promises: readonly number[], members: readonly number[]) => boolean,
-        { governs },
+        { configurationAt },
       ) => ({
-        mayPropose: (tenures, slot, promises, quorumsOf) =>
-          mayPropose(promises, quorumsOf(governs(tenures, slot).membership).acceptors),
+        mayPropose: (configurations, slot, promises, quorumsOf) =>
+          mayPropose(promises, quorumsOf(configurationAt(configurations, slot).membership).acceptors),
       }),
     },
   },

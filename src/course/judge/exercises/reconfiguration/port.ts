@@ -4,18 +4,22 @@ import {
   type NodeSet,
   type QuorumSystem,
 } from "../../../../protocols/core/index.ts";
-import type { Membership, Slot, Tenure } from "../../../../protocols/multi-paxos/index.ts";
+import type { Membership, MembershipRules, Slot, Tenure } from "../../../../protocols/multi-paxos/index.ts";
 import { portOfFunctions, quorumSystem, type QuorumSpec } from "../../port.ts";
 
 export type QuorumsOf = (membership: Membership) => QuorumSystem;
 
 export interface ReconfigurationModule {
   readonly inForceFrom: (chosenIn: Slot, window: number) => Slot;
-  readonly governs: (tenures: readonly Tenure[], slot: Slot) => Tenure;
+  readonly configurationAt: (configurations: readonly Tenure[], slot: Slot) => Tenure;
   readonly hasVote: (node: NodeId, quorums: QuorumSystem) => boolean;
-  readonly asksWhom: (tenures: readonly Tenure[], from: Slot, quorumsOf: QuorumsOf) => readonly NodeId[];
+  readonly prepareRecipients: (
+    configurations: readonly Tenure[],
+    from: Slot,
+    quorumsOf: QuorumsOf,
+  ) => readonly NodeId[];
   readonly mayPropose: (
-    tenures: readonly Tenure[],
+    configurations: readonly Tenure[],
     slot: Slot,
     promises: NodeSet,
     quorumsOf: QuorumsOf,
@@ -26,24 +30,42 @@ export interface ReconfigurationModule {
  * A question cannot contain a function, so it carries the `initial` quorums instead of `quorumsOf`. That is enough to rebuild
  * `quorumsOf`, because every other membership lists its own nodes.
  */
-export interface ReconfigurationCalls extends Pick<ReconfigurationModule, "inForceFrom" | "governs"> {
+export interface ReconfigurationCalls extends Pick<ReconfigurationModule, "inForceFrom" | "configurationAt"> {
   hasVote(node: NodeId, quorums: QuorumSpec): boolean;
-  asksWhom(tenures: readonly Tenure[], from: Slot, initial: QuorumSpec): readonly NodeId[];
-  mayPropose(tenures: readonly Tenure[], slot: Slot, promises: NodeSet, initial: QuorumSpec): boolean;
+  prepareRecipients(configurations: readonly Tenure[], from: Slot, initial: QuorumSpec): readonly NodeId[];
+  mayPropose(configurations: readonly Tenure[], slot: Slot, promises: NodeSet, initial: QuorumSpec): boolean;
 }
 
 export const port = portOfFunctions<ReconfigurationModule, ReconfigurationCalls>(
   "reconfiguration.ts",
-  ["inForceFrom", "governs", "hasVote", "asksWhom", "mayPropose"],
+  ["inForceFrom", "configurationAt", "hasVote", "prepareRecipients", "mayPropose"],
   {
+    formerNames: { configurationAt: "governs", prepareRecipients: "asksWhom" },
+    rules: (module) => ({ reconfigurationRules: () => rulesOf(module) }),
     calls: {
       hasVote: ({ hasVote }, node, quorums) => hasVote(node, quorumSystem(quorums)),
-      asksWhom: ({ asksWhom }, tenures, from, initial) => asksWhom(tenures, from, quorumsOf(initial)),
-      mayPropose: ({ mayPropose }, tenures, slot, promises, initial) =>
-        mayPropose(tenures, slot, promises, quorumsOf(initial)),
+      prepareRecipients: ({ prepareRecipients }, configurations, from, initial) =>
+        prepareRecipients(configurations, from, quorumsOf(initial)),
+      mayPropose: ({ mayPropose }, configurations, slot, promises, initial) =>
+        mayPropose(configurations, slot, promises, quorumsOf(initial)),
     },
   },
 );
+
+function rulesOf({
+  inForceFrom,
+  configurationAt,
+  hasVote,
+  mayPropose,
+}: ReconfigurationModule): MembershipRules {
+  const only: Tenure = { number: 0, from: 0, membership: { kind: "initial" } };
+  return {
+    inForceFrom,
+    governs: configurationAt,
+    hasVote,
+    isPrepared: (promises, quorums) => mayPropose([only], 0, promises, () => quorums),
+  };
+}
 
 const quorumsOf =
   (initial: QuorumSpec): QuorumsOf =>

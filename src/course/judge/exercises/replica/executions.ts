@@ -124,6 +124,7 @@ export const executions = generated<ReplicaCalls, Input, Labels>({
     const family = families[input.family]!;
     const log = new Log(input.slots, family);
     trial.define(serviceSources[family.service]);
+    trial.omit("tenures");
     let { replica } = module.initial(family.service);
     const difference = differenceOf(replica, log.before(0));
     let isCorrect =

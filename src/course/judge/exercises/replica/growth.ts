@@ -54,6 +54,7 @@ export const growth = generated<ReplicaCalls, Round, Labels>({
       family,
     );
     trial.define(serviceSources.register);
+    trial.omit("tenures");
     let state = module.initial("register");
     const sizes = range(rounds).map((round) => {
       const first = 2 * round;

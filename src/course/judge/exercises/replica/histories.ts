@@ -193,6 +193,7 @@ function play(module: ReplicaCalls, history: History, trial: Trial, families: La
   }
 
   trial.define(serviceSources[family.service]);
+  trial.omit("tenures");
   let state = module.initial(family.service);
   let isCorrect = true;
   // After the first violation of the contract, the history continues in search of a safety violation.

@@ -36,8 +36,8 @@ export type ServiceName = keyof typeof services;
 
 /** The services as the printed calls declare them. */
 export const serviceSources: Readonly<Record<ServiceName, string>> = {
-  journal: `const journalService = { name: "journal", initial: [], apply: (old: any, command: any) => ({ state: [...old, command], result: old }) };`,
-  register: `const registerService = { name: "register", initial: "unset", apply: (old: any, command: any) => ({ state: command, result: old }) };`,
+  journal: `const journalService = { name: "journal", initial: [] as unknown[], apply: (old: unknown[], command: unknown) => ({ state: [...old, command], result: old }) };`,
+  register: `const registerService = { name: "register", initial: "unset" as unknown, apply: (old: unknown, command: unknown) => ({ state: command, result: old }) };`,
 };
 
 /** The only part of a solution's state that the contract makes public. */

@@ -2,7 +2,7 @@
 import { isAbove } from "../../../../protocols/core/index.ts";
 import type { AcceptorRole } from "../../../../protocols/single-decree/index.ts";
 
-/** The second suspect: an acceptor whose ward may lose power. */
+/** The second suspect: an acceptor whose node may lose power. */
 export const disk: AcceptorRole<string> = {
   initial: { promised: null, accepted: null },
   onPrepare(state, from, { ballot }) {

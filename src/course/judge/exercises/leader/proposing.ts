@@ -1,6 +1,6 @@
 /**
- * Phase 2a of a new leader (*Paxos Made Simple*, section 3). Its agenda is the list of values that it proposes in consecutive
- * slots, and exactly one agenda is correct.
+ * Phase 2a of a new leader (*Paxos Made Simple*, section 3). It proposes a list of values in consecutive slots, and
+ * exactly one list is correct.
  */
 import { sameData } from "../../../../protocols/core/index.ts";
 import type { Slot } from "../../../../protocols/multi-paxos/index.ts";
@@ -8,9 +8,10 @@ import { generated } from "../../generated.ts";
 import { literal } from "../../literal.ts";
 import { testSimplest } from "../../simplest.ts";
 import { slotLabels, type SlotLabels } from "../../slots.ts";
-import { reference, type LeaderModule } from "./mutants.ts";
+import { reference } from "./mutants.ts";
+import type { LeaderModule } from "./port.ts";
 import {
-  agendaDifference,
+  firstDifference,
   checkAgreement,
   largeTakeovers,
   takeoverExamples,
@@ -47,13 +48,13 @@ function featureOf(takeover: Takeover): { rule: string; simpler: () => readonly 
   return { rule: "each slot", simpler: () => slots.map(alone) };
 }
 
-export const agendas = generated<LeaderModule, TakeoverInput, SlotLabels>({
+export const proposing = generated<LeaderModule, TakeoverInput, SlotLabels>({
   labels: slotLabels,
   examples: takeoverExamples,
   inputs: takeovers,
   count: 400,
   large: largeTakeovers,
-  faults: { agenda: "highest" },
+  faults: { valuesToPropose: "highest" },
   play(module, input, trial, labels) {
     const takeover = takeoverOf(input, labels);
     testSimplest(
@@ -61,14 +62,16 @@ export const agendas = generated<LeaderModule, TakeoverInput, SlotLabels>({
       takeover,
       (one) => featureOf(one).simpler(),
       (one, check) => {
-        const got = module.agenda(one.promises, one.from, one.own);
-        const wanted = reference.agenda(one.promises, one.from, one.own);
+        const got = module.valuesToPropose(one.promises, one.from, one.own);
+        const wanted = reference.valuesToPropose(one.promises, one.from, one.own);
         return check(featureOf(one).rule, sameData(got, wanted), () => ({
-          sentence: agendaDifference(one, got, wanted),
+          sentence: firstDifference(one, got, wanted),
           expected: literal(wanted),
         }));
       },
     );
-    checkAgreement(trial, takeover, () => module.agenda(takeover.promises, takeover.from, takeover.own));
+    checkAgreement(trial, takeover, () =>
+      module.valuesToPropose(takeover.promises, takeover.from, takeover.own),
+    );
   },
 });

@@ -1,11 +1,7 @@
 /** Single calls of `nextBatch`. The contract determines the answer. */
 import * as fc from "fast-check";
 import { sameData } from "../../../../protocols/core/index.ts";
-import {
-  soundBatching as reference,
-  type BatchingInput,
-  type Command,
-} from "../../../../protocols/leaderless-log/index.ts";
+import type { Command } from "../../../../protocols/leaderless-log/index.ts";
 import { generated } from "../../generated.ts";
 import { literal } from "../../literal.ts";
 import { testSimplest } from "../../simplest.ts";
@@ -18,7 +14,8 @@ import {
   type Arrival,
   type Labels,
 } from "./commands.ts";
-import { eligible, type BatcherModule } from "./mutants.ts";
+import { eligible, reference } from "./mutants.ts";
+import type { BatcherModule, BatchingInput } from "./port.ts";
 import { range } from "../../labels.ts";
 
 interface Input {
@@ -92,23 +89,23 @@ const large: readonly Input[] = [
   { ...idle, family: 4, inFlight: [[0]], queue: arrivals(0, 1, 2), delay: 0 },
 ];
 
-function deskOf(
+function stateOf(
   { family, size, inFlight, room, queue, requeued, idle, delay }: Input,
   families: Labels,
 ): BatchingInput {
   const clients = new Clients(families[family]!);
   const older = queue.slice(0, requeued).filter(({ client }) => !inFlight.flat().includes(client));
   const waiting = older.map((arrival) => clients.next(arrival));
-  const underWay = inFlight.map((positions, nth) => ({
-    desk: families[family]!.desk,
+  const proposed = inFlight.map((positions, nth) => ({
+    proposer: families[family]!.proposer,
     commands: positions
       .filter((client) => !inFlight.slice(0, nth).flat().includes(client))
       .slice(0, size)
       .map((client) => clients.next({ client, after: 1 })),
   }));
   waiting.push(...queue.slice(older.length).map((arrival) => clients.next(arrival)));
-  const window = Math.max(1, underWay.length + room);
-  return { queue: waiting, underWay, now: clients.now + idle, size, delay, window };
+  const window = Math.max(1, proposed.length + room);
+  return { queue: waiting, inFlight: proposed, now: clients.now + idle, size, delay, window };
 }
 
 /**
@@ -116,34 +113,34 @@ function deskOf(
  * `testSimplest`).
  */
 function featureOf(
-  desk: BatchingInput,
+  state: BatchingInput,
   got: readonly Command[],
 ): { rule: string; simpler: readonly BatchingInput[] } {
-  if (desk.underWay.length >= desk.window) return { rule: "window", simpler: [] };
-  const free = eligible(desk);
-  const wanted = reference.nextBatch(desk);
-  if (free.length < desk.queue.length) {
-    const rule = heldIn(desk, got) ? "holds back" : wanted.length === 0 ? "waits" : "other clients";
-    return { rule, simpler: rule === "holds back" ? [] : [{ ...desk, queue: free }] };
+  if (state.inFlight.length >= state.window) return { rule: "window", simpler: [] };
+  const free = eligible(state);
+  const wanted = reference.nextBatch(state);
+  if (free.length < state.queue.length) {
+    const rule = heldIn(state, got) ? "holds back" : wanted.length === 0 ? "waits" : "other clients";
+    return { rule, simpler: rule === "holds back" ? [] : [{ ...state, queue: free }] };
   }
   if (wanted.length === 0) return { rule: "waits", simpler: [] };
   if (new Set(free.map(({ client }) => client)).size === free.length)
-    return { rule: wanted.length === desk.size ? "full" : "due", simpler: [] };
+    return { rule: wanted.length === state.size ? "full" : "due", simpler: [] };
   // Distinct clients cannot arrive at the same time, so only the oldest command keeps its time.
   const queue = free.map((one, nth) => ({ ...one, client: 200 + nth, askedAt: free[0]!.askedAt + nth }));
-  const now = Math.max(desk.now, queue.at(-1)!.askedAt);
-  return { rule: "one client", simpler: [{ ...desk, queue, now, delay: desk.delay + now - desk.now }] };
+  const now = Math.max(state.now, queue.at(-1)!.askedAt);
+  return { rule: "one client", simpler: [{ ...state, queue, now, delay: state.delay + now - state.now }] };
 }
 
-const heldIn = (desk: BatchingInput, commands: readonly Command[]): Command | undefined =>
-  commands.find((command) => eligible({ ...desk, queue: [command] }).length === 0);
+const heldIn = (state: BatchingInput, commands: readonly Command[]): Command | undefined =>
+  commands.find((command) => eligible({ ...state, queue: [command] }).length === 0);
 
-function situation(desk: BatchingInput, got: readonly Command[]): string {
-  const { underWay, window, queue, size, delay, now } = desk;
-  if (underWay.length >= window)
-    return `The window is ${window}, and the number of batches in flight is ${underWay.length}.`;
-  const free = eligible(desk);
-  const held = heldIn(desk, got) ?? heldIn(desk, queue);
+function situation(state: BatchingInput, got: readonly Command[]): string {
+  const { inFlight, window, queue, size, delay, now } = state;
+  if (inFlight.length >= window)
+    return `The window is ${window}, and the number of batches in flight is ${inFlight.length}.`;
+  const free = eligible(state);
+  const held = heldIn(state, got) ?? heldIn(state, queue);
   const waiting =
     free.length === 0
       ? "no command is eligible"
@@ -154,7 +151,7 @@ function situation(desk: BatchingInput, got: readonly Command[]): string {
   return `The size is ${size}, the delay is ${delay} µs, and ${waiting}.${blocked}`;
 }
 
-export const desks = generated<BatcherModule, Input, Labels>({
+export const batches = generated<BatcherModule, Input, Labels>({
   labels,
   examples,
   inputs,
@@ -162,17 +159,17 @@ export const desks = generated<BatcherModule, Input, Labels>({
   large,
   faults: { nextBatch: "full" },
   play(module, input, trial, families) {
-    const simpler = (desk: BatchingInput) =>
+    const simpler = (state: BatchingInput) =>
       featureOf(
-        desk,
-        trial.probe(() => module.nextBatch(desk)),
+        state,
+        trial.probe(() => module.nextBatch(state)),
       ).simpler;
-    testSimplest(trial, deskOf(input, families), simpler, (desk, check) => {
-      const [got, wanted] = [module.nextBatch(desk), reference.nextBatch(desk)];
-      const { rule } = featureOf(desk, got);
+    testSimplest(trial, stateOf(input, families), simpler, (state, check) => {
+      const [got, wanted] = [module.nextBatch(state), reference.nextBatch(state)];
+      const { rule } = featureOf(state, got);
       if (rule === "other clients" && got.length > 0) trial.covers("holds back");
       return check(rule, sameData(got, wanted), () => ({
-        sentence: `${situation(desk, got)} The batch should hold ${commandsText(wanted)}, but it holds ${commandsText(got)}.`,
+        sentence: `${situation(state, got)} The batch should hold ${commandsText(wanted)}, but it holds ${commandsText(got)}.`,
         expected: literal(wanted),
       }));
     });

@@ -6,11 +6,12 @@ import {
 } from "../../notebook/ipynb/index.ts";
 import { catalogue as allExercises, type CatalogueEntry } from "../../course/judge/index.ts";
 import { HttpError } from "../lab/server/http.ts";
+import { importableIn } from "../lab/server/exercises/importable.ts";
 import { readTask } from "../lab/server/exercises/task.ts";
 import { Catalogue, type LessonFile } from "../lab/server/lessons/catalogue.ts";
 import { isOfCourse, stubText } from "../study/stubs.ts";
 import { isSolutionHidden, solutionText } from "../study/reference-solutions.ts";
-import type { Task } from "../lab/host/exercises.ts";
+import type { Importable, Task } from "../lab/host/exercises.ts";
 import { SiteError } from "./address.ts";
 import type { CoursePlan } from "./plan.ts";
 import type { StageSummary } from "../study/ladder.ts";
@@ -37,6 +38,7 @@ export interface SiteExercise
   /** Present for a project. */
   readonly stages?: readonly StageSummary[];
   readonly stub: string;
+  readonly importable: readonly Importable[];
   /** The reference solution; null if the course hides it. */
   readonly reference: string | null;
   /** The bundled judge of a custom exercise. The judges of built-in exercises are part of the site's own bundle. */
@@ -88,6 +90,7 @@ async function readExercise(
     ...(isExtra && { isExtra }),
     ...texts,
     stub,
+    importable: await importableIn(slug, stub),
     reference: isSolutionHidden(slug, hiddenSolutions) ? null : await solutionText(slug),
     // Load the bundler lazily, since it is slow to import and few courses have custom exercises.
     ...(packed && { judge: await (await import("./own-judge.ts")).judgeForBrowsers(packed) }),

@@ -179,7 +179,7 @@ function dataOf(
       ({ slug, hinglish }) => [`notebooks/${slug}.hinglish.json`, JSON.stringify([...hinglish])] as const,
     ),
     ...exercises.flatMap(
-      ({ slug, introduction, contract, hints, hinglish, stages, stub, reference, judge }) => [
+      ({ slug, introduction, contract, hints, hinglish, stages, importable, stub, reference, judge }) => [
         [
           `exercises/${slug}/exercise.json`,
           JSON.stringify({
@@ -188,6 +188,7 @@ function dataOf(
             hints,
             hinglish,
             stages,
+            importable,
             isReferenceHidden: reference === null,
           }),
         ] as const,

@@ -2,6 +2,7 @@ import { beforeEach, expect, test } from "vitest";
 import type { Locator } from "playwright-core";
 import { typed } from "../typed.ts";
 import type { LessonOnPage } from "./lab-page.ts";
+import { checkImportCompletion, checkTypeHover } from "./solution-editor.ts";
 import { describeLab } from "./suite.ts";
 
 Object.assign(process.env, typed);
@@ -149,5 +150,15 @@ describeLab("the lab's code editor", (visit) => {
     await lesson.press("Escape");
     await lesson.click("Interrupt");
     await lesson.kernelIs("idle");
+  });
+});
+
+describeLab("the lab's editor for exercises", (visit) => {
+  test("accepting a helper adds its import, and one undo removes both", async () => {
+    await checkImportCompletion(await visit.open("/exercises/leader"));
+  });
+
+  test("hovering over a type shows its own and its inherited fields", async () => {
+    await checkTypeHover(await visit.open("/exercises/leader"));
   });
 });

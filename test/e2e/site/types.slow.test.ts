@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { LessonOnPage } from "../lab/lab-page.ts";
+import { checkImportCompletion, checkTypeHover } from "../lab/solution-editor.ts";
 import { SiteVisit } from "./site-visit.ts";
 import { describeInBrowser } from "../lab/suite.ts";
 
@@ -59,5 +60,11 @@ describeInBrowser("cells on the static site", {}, () => {
     );
     const cell = `import "paxoslab/figures"; real.display([{ quorum: Set([0]).name }])`;
     expect(await outputOf(cell)).toMatch(/quorum[^]*majority/);
+  });
+
+  test("the editor of an exercise imports a helper, and shows the fields of a type", async () => {
+    const page = await visit.open("exercises/leader/");
+    await checkImportCompletion(page);
+    await checkTypeHover(page);
   });
 });

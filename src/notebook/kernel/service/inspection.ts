@@ -12,6 +12,7 @@ import { withCellLabels } from "./cell-diagnostics.ts";
 import { withoutAlias } from "./completion.ts";
 import { linesInFront } from "./notebook.ts";
 import type { Draft, LanguageService } from "./service.ts";
+import { withMembers } from "./type-members.ts";
 
 /** Types and documentation at a position in the code. */
 export interface Inspection {
@@ -51,9 +52,10 @@ export async function inspect(
     ]);
     return [help ? formatSignature(help) : undefined, hover, declaration];
   });
-  const [call, symbol, declaration] = (parts ?? []).map(
+  const [call, hover, declaration] = (parts ?? []).map(
     (part) => part && withoutAlias(withCellLabels(part, service)),
   );
+  const symbol = hover && (await expandType(hover, service, source, cursor));
   const markdown = [call, symbol, declaration].filter(Boolean).join("\n\n");
   if (markdown === "") return undefined;
   const named = { ...(call ? { call } : {}), ...(symbol ? { symbol } : {}) };
@@ -61,15 +63,39 @@ export async function inspect(
 }
 
 /** The hover text at the cursor. The previous character is tried too, since the cursor may be just after a word. */
-async function hoverAt(draft: Draft, source: string, cursor: number): Promise<string | undefined> {
+async function hoverAt(
+  draft: Draft,
+  source: string,
+  cursor: number,
+  verbosityLevel = 0,
+): Promise<string | undefined> {
   const isAfterWord = cursor > 0 && !/^[\p{ID_Continue}$]/u.test(source.slice(cursor));
   const offsets = isAfterWord ? [cursor, cursor - 1] : [cursor];
   const hovers = await Promise.all(
-    offsets.map(async (offset) => draft.requestAt<Hover>("textDocument/hover", offset)),
+    offsets.map(async (offset) => draft.requestAt<Hover>("textDocument/hover", offset, { verbosityLevel })),
   );
   return hovers
     .map((hover) => (hover?.contents as MarkupContent | undefined)?.value.trim())
     .find((text) => text !== undefined && text !== "" && !text.startsWith("```typescript\nany\n```"));
+}
+
+/** The declaration with which a hover text begins. */
+const declarationPattern = /(?<=^```typescript\n)[^]*?(?=\n```)/;
+
+/** If the hover text describes a type, adds its members. */
+async function expandType(
+  hover: string,
+  service: LanguageService,
+  source: string,
+  cursor: number,
+): Promise<string> {
+  const declaration = declarationPattern.exec(hover)?.[0];
+  if (declaration === undefined) return hover;
+  const expanded = await withMembers(declaration, source, cursor, async (code, offset) => {
+    const text = await service.withDraft(code, async (draft) => hoverAt(draft, code, offset, 1));
+    return text && declarationPattern.exec(withoutAlias(withCellLabels(text, service)))?.[0];
+  });
+  return hover.replace(declarationPattern, () => expanded);
 }
 
 /** The signature that matches the arguments, with the documentation of the current parameter. */

@@ -28,7 +28,11 @@ export interface CheckedCell extends CheckResult {
 /** LSP requests against code that is still being edited. */
 export interface Draft {
   /** Resolves with null if the server has no result. */
-  requestAt<Answer>(method: `textDocument/${string}`, offset: number): Promise<Answer | null>;
+  requestAt<Answer>(
+    method: `textDocument/${string}`,
+    offset: number,
+    params?: object,
+  ): Promise<Answer | null>;
   request<Answer>(method: string, params: object): Promise<Answer>;
 }
 
@@ -174,10 +178,10 @@ export class LanguageService {
     session.sync(this.notebook);
     const { uri } = session.draft(this.notebook.draft(source));
     return {
-      requestAt: async (method, offset) => {
+      requestAt: async (method, offset, params) => {
         const { line, column } = positionAt(source, offset);
         const position = { line: line - 1 + linesInFront, character: column - 1 };
-        return session.request(method, { textDocument: { uri }, position });
+        return session.request(method, { textDocument: { uri }, position, ...params });
       },
       request: async (method, params) => session.request(method, params),
     };

@@ -16,12 +16,21 @@ export interface Exercise extends Task {
   readonly stages?: readonly StageSummary[];
   /** The starter code. */
   readonly stub: string;
+  /** The library's names that the editor offers to import. */
+  readonly importable?: readonly Importable[];
   /** Whether the course is published without this reference solution. */
   readonly isReferenceHidden?: boolean;
   readonly solution: Solution;
   /** Earlier versions of the solution, newest first. */
   readonly attempts: readonly Attempt[];
   readonly progress: ExerciseProgress;
+}
+
+export interface Importable {
+  readonly name: string;
+  /** The entry point that exports it, such as `paxoslab/core`. */
+  readonly module: string;
+  readonly isType: boolean;
 }
 
 export interface Task {

@@ -278,6 +278,48 @@ describe("inspection", () => {
     expect(told?.plain).toBe("const half: number");
   });
 
+  it.each([
+    [
+      "an interface, with the inherited ones",
+      "Vote¦",
+      "interface Vote<V extends Id = Id> {\n  value: V;\n  id: Id;\n}\nA vote.",
+    ],
+    ["each member of a union", "Rep¦ly", 'type Reply =\n  | { id: Id }\n  | { kind: "a | b;" }'],
+    [
+      "a local interface that shadows another",
+      "{ interface Vote¦ { mine: 1 } }",
+      "interface Vote {\n  mine: 1;\n}",
+    ],
+    ["an interface in a namespace", "Inner.¦Part", "interface Inner.Part {\n  id: Id;\n}"],
+  ])("shows the fields of %s", async (_, marked, expected) => {
+    await checkCells(`type Id = string | number;
+      interface Named { readonly id: Id }
+      /** A vote. */
+      interface Vote<V extends Id = Id> extends Named { readonly value: V }
+      type Reply = Named | { kind: "a | b;" };
+      namespace Inner { export interface Part extends Named {} }`);
+    expect(await plain(marked.startsWith("{") ? marked : `let x: ${marked}`)).toBe(expected);
+  });
+
+  it("shortens a long interface, and shows only the names of a large union's members", async () => {
+    const names = Array.from({ length: 14 }, (_, index) => `K${index + 10}`);
+    const interfaces = names.map((name) => `interface ${name} { kind: "${name}" }`);
+    await checkCells(`${interfaces.join("\n")}
+      type Large = ${names.join(" | ")};
+      interface Long { ${names.map((name) => `${name}: 1`).join("; ")} }`);
+    expect(await plain("let x: Large¦")).toBe(`type Large = ${names.join(" | ")}`);
+    expect((await plain("let x: Long¦"))?.split("\n").slice(11)).toEqual(["  K20: 1;", "  // …", "}"]);
+  });
+
+  it("does not expand variables, function types or the standard library", async () => {
+    await checkCells(
+      "interface Point { x: 1 }\ntype Move = (from: Point) => Point | null;\nconst origin: Point = { x: 1 }",
+    );
+    expect(await plain("origin¦")).toBe("const origin: Point");
+    expect(await plain("let x: Move¦")).toBe("type Move = (from: Point) => Point | null");
+    expect(await plain("let x: Date¦")).toMatch(/^interface Date\n/);
+  });
+
   it("finds nothing where there is no name", async () => {
     expect(await plain("¦")).toBeUndefined();
   });

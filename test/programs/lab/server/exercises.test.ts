@@ -18,6 +18,39 @@ describe("the lab's exercises API", () => {
     await expect(readFile(file())).rejects.toThrow("ENOENT");
   });
 
+  const importable = async (slug: string): Promise<readonly string[]> =>
+    ((await ask("GET", slug)).json<Exercise>().importable ?? []).map(
+      ({ name, module, isType }) => `${isType ? "type " : ""}${name} ${module.split("/").at(-1)}`,
+    );
+
+  test("lists the helpers that the grader allows as importable, and none that is deprecated or internal", async () => {
+    const names = await importable("leader");
+    expect(names).toEqual(
+      expect.arrayContaining([
+        "compareBallots core",
+        "andThen core",
+        "type Service core",
+        "type SlotProposal multi-paxos",
+      ]),
+    );
+    expect(names.filter((name) => /^\w+ multi-paxos/.test(name))).toEqual([
+      "commandsIn multi-paxos",
+      "noOp multi-paxos",
+    ]);
+    expect(
+      names.filter((name) => /\b(inWords|Vocabulary|compareData|LogAccess|ClientCommand) /.test(name)),
+    ).toEqual(["type ClientCommand core"]);
+  });
+
+  test("lists no importable helper that solves the exercise, and only the types of other modules of the stub", async () => {
+    const ballots = await importable("ballots");
+    expect(ballots).toContain("formatBallot core");
+    expect(ballots).not.toContain("compareBallots core");
+    const ofProtocol = (await importable("acceptor")).filter((name) => name.endsWith(" single-decree"));
+    expect(ofProtocol).toContain("type AcceptorState single-decree");
+    expect(ofProtocol.filter((name) => !name.startsWith("type "))).toEqual([]);
+  });
+
   test("a save makes the file, and is refused once another program has written it", async () => {
     const first = await ask("PUT", "ballots/solution", { text: "// mine\n", revision: null });
     expect(first.json()).toMatchObject({ kind: "saved", solution: { text: "// mine\n" } });

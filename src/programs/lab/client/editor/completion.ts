@@ -7,15 +7,19 @@ import {
   type CompletionContext,
   type CompletionResult,
 } from "@codemirror/autocomplete";
+import { syntaxTree } from "@codemirror/language";
+import type { EditorState } from "@codemirror/state";
 import type { EditorView } from "@codemirror/view";
+import { importOptions } from "./auto-import.ts";
 import { documentation, kindAt } from "./explanation.ts";
+import type { Importable } from "../../host/exercises.ts";
 import type { Language } from "../../host/kernel.ts";
 import { optionsOf, type Option } from "./options.ts";
 
 /** Autocompletion backed by the language service, which knows the types and the declarations of earlier cells. */
-export function completion(language: Language) {
+export function completion(language: Language, importable: readonly Importable[] = []) {
   return autocompletion({
-    override: [async (context) => fromKernel(context, language)],
+    override: [async (context) => complete(context, language, importable)],
     activateOnTypingDelay: 120,
     // The list is rebuilt on every keystroke.
     maxRenderedOptions: 30,
@@ -33,25 +37,44 @@ export function completeByTab(view: EditorView): boolean {
 /** The kernel only includes signatures in lists up to this length. */
 const maxSignatures = 6;
 
-async function fromKernel(context: CompletionContext, language: Language): Promise<CompletionResult | null> {
+async function complete(
+  context: CompletionContext,
+  language: Language,
+  importable: readonly Importable[],
+): Promise<CompletionResult | null> {
   if (!context.explicit && !shouldComplete(context)) return null;
   const code = context.state.doc.toString();
   const answer = await language.complete(code, context.pos);
-  if (!answer || answer.proposals.length === 0 || context.aborted) return null;
-  const { from, options } = optionsOf(answer, code);
+  if (context.aborted) return null;
+  const known = answer?.proposals.length ? optionsOf(answer, code) : undefined;
+  const imports = importOptions(importable, context.state, context.pos);
+  const from = known?.from ?? imports[0]?.replacement.from;
+  if (from === undefined) return null;
+  const options = known?.options ?? [];
   const typed = code.slice(from, context.pos);
+  const mayGainImports = importable.length > 0 && mayBecomeName(context, typed);
   return {
     from,
-    to: answer.end,
-    options: options.map((option) => ({
+    to: known && answer ? answer.end : context.pos,
+    options: [...options, ...imports].map((option) => ({
       ...option,
       info: async (selected) =>
-        (await staysSelected(selected, context)) ? explain(option, language, code) : null,
+        (await staysSelected(selected, context)) ? explain(option, language, context.state) : null,
     })),
     // The kernel has filtered by the typed prefix, so the list is only valid while that prefix remains.
     validFor: (text) =>
-      text.startsWith(typed) && /^[\p{ID_Continue}$]*$/u.test(text) && !shouldRefetch(options, text),
+      !mayGainImports &&
+      text.startsWith(typed) &&
+      /^[\p{ID_Continue}$]*$/u.test(text) &&
+      !shouldRefetch(options, text),
   };
+}
+
+/** Whether no name has begun yet, or what has been typed is still a keyword, as `for` is on the way to `formatBallot`. */
+function mayBecomeName({ state, pos }: CompletionContext, typed: string): boolean {
+  if (typed === "") return state.sliceDoc(pos - 1, pos) !== ".";
+  // The parser names a keyword's node after its text.
+  return syntaxTree(state).resolveInner(pos, -1).name === typed;
 }
 
 /** Whether filtering has made a long list short enough that a new request would include signatures. */
@@ -85,9 +108,13 @@ async function staysSelected(option: Completion, { view }: CompletionContext): P
 }
 
 /** Fetches an option's documentation by inspecting the code as if the option had been accepted. */
-async function explain({ replacement }: Option, language: Language, code: string): Promise<Node | null> {
+async function explain(
+  { replacement, otherChanges }: Option,
+  language: Language,
+  state: EditorState,
+): Promise<Node | null> {
   const { from, to, text } = replacement;
-  const before = code.slice(0, from) + text;
-  const found = await language.inspect(before + code.slice(to), before.length);
+  const changes = state.changes([otherChanges?.(state) ?? [], { from, to, insert: text }]);
+  const found = await language.inspect(changes.apply(state.doc).toString(), changes.mapPos(to, 1));
   return found?.symbol === undefined ? null : documentation(found.symbol);
 }

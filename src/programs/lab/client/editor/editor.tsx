@@ -7,6 +7,7 @@ import { type Signal, effect } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { completeByTab, completion } from "./completion.ts";
 import { dismissExplanation, explanation, hover } from "./explanation.ts";
+import type { Importable } from "../../host/exercises.ts";
 import type { Language } from "../../host/kernel.ts";
 import { EditorStateStore } from "./state-store.ts";
 import { wrapping, typeScript } from "./read-only-code.tsx";
@@ -21,6 +22,8 @@ interface Props {
   readonly run?: () => void;
   /** The language service. If absent, the text is treated as prose. */
   readonly language?: Language;
+  /** Names that completion offers together with their import. */
+  readonly importable?: readonly Importable[] | undefined;
   /** Additional CodeMirror extensions. */
   readonly more?: Extension;
   /** A course-wide id for this text. If set, the undo history is stored for later visits. */
@@ -45,7 +48,7 @@ export function Editor(props: Props) {
 }
 
 function extensions(latest: { readonly current: Props }) {
-  const { language, isTabStop = true, label } = latest.current;
+  const { language, importable, isTabStop = true, label } = latest.current;
   const run = (view: EditorView): boolean => {
     if (!latest.current.run) return false;
     closePopups(view);
@@ -57,7 +60,9 @@ function extensions(latest: { readonly current: Props }) {
     indentOnInput(),
     bracketMatching(),
     closeBrackets(),
-    language ? [typeScript, completion(language), hover(language), explanation(language)] : wrapping,
+    language
+      ? [typeScript, completion(language, importable), hover(language), explanation(language)]
+      : wrapping,
     Prec.highest(
       keymap.of([
         { key: "Shift-Enter", run },

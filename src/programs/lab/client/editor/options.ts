@@ -1,10 +1,13 @@
 import { pickedCompletion, type Completion } from "@codemirror/autocomplete";
+import type { ChangeSpec, EditorState } from "@codemirror/state";
 import type { EditorView } from "@codemirror/view";
 import type { Completions, CompletionCandidate } from "../../host/kernel.ts";
 
 /** A completion, with the edit that applies it. */
 export interface Option extends Completion {
   readonly replacement: { readonly from: number; readonly to: number; readonly text: string };
+  /** The edits that it makes elsewhere in the text. */
+  readonly otherChanges?: (state: EditorState) => ChangeSpec;
 }
 
 /**

@@ -55,6 +55,7 @@ export function Solution({ model, isBesideAnswer }: Props) {
         edit={(text) => solution.edit(text)}
         run={() => void model.judge()}
         language={language}
+        importable={model.exercise.importable}
         more={more}
       />
     </div>

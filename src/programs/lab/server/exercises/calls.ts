@@ -27,6 +27,7 @@ import type { Calls } from "../../host/calls.ts";
 import type { CheckLine, ExerciseProgress, CheckResult } from "../../host/exercises.ts";
 import { judgedCase, reportOf } from "../../host/report.ts";
 import { notFound, HttpError } from "../http.ts";
+import { importableIn } from "./importable.ts";
 import { SolutionTypes } from "./solution-types.ts";
 import { readTask } from "./task.ts";
 import type { Language } from "../../host/kernel.ts";
@@ -59,13 +60,15 @@ export function exerciseCalls(
       const task = await readTask(slug);
       checkers.prepare(slug);
       await updateExercise(slug, exercises);
+      const stub = await stubText(slug);
       return {
         slug,
         title,
         minutes,
         lesson,
         ...task,
-        stub: await stubText(slug),
+        stub,
+        importable: await importableIn(slug, stub),
         isReferenceHidden: isSolutionHidden(slug, hiddenSolutions),
         solution: await solutions.read(slug),
         attempts: await solutions.attempts(slug),

@@ -1,3 +1,4 @@
+import { withMembers } from "../../../../../notebook/kernel/service/type-members.ts";
 import { declarationsFile } from "../../../host/site-index.ts";
 import { siteFile, solutionText } from "../storage.ts";
 import {
@@ -98,19 +99,43 @@ const kinds: Readonly<Record<string, string>> = {
   type: "type-parameter",
 };
 
-function explanation(compiler: Compiler, input: CodeInProgress, cursor: number): Explanation | null {
+async function explanation(
+  compiler: Compiler,
+  input: CodeInProgress,
+  cursor: number,
+): Promise<Explanation | null> {
   const { start } = compiler.open(input);
   const call = callAround(compiler, start + cursor);
-  const symbol = nameAt(compiler, start + cursor) ?? nameAt(compiler, start + Math.max(0, cursor - 1));
+  const symbol =
+    (await nameAt(compiler, input, cursor)) ?? (await nameAt(compiler, input, Math.max(0, cursor - 1)));
   const whole = [call, symbol].filter((part) => part !== undefined).join("\n\n");
   return whole === "" ? null : { whole, call, symbol };
 }
 
-function nameAt({ service }: Compiler, at: number): string | undefined {
-  const found = service.getQuickInfoAtPosition(draft, at);
-  if (!found) return undefined;
-  const declaration = withoutAlias(ts.displayPartsToString(found.displayParts));
-  return declaration === "any" ? undefined : inMarkdown(declaration, found.documentation);
+async function nameAt(compiler: Compiler, input: CodeInProgress, at: number): Promise<string | undefined> {
+  const found = quickInfo(compiler, input, at, 0);
+  if (!found || found.declaration === "any") return undefined;
+  const declaration = await withMembers(found.declaration, input.code, at, (code, offset) =>
+    Promise.resolve(quickInfo(compiler, { ...input, code }, offset, 1)?.declaration),
+  );
+  return inMarkdown(declaration, found.documentation);
+}
+
+/** TypeScript 5.9 takes the `verbosityLevel` of its server's protocol here, but does not declare the parameter. */
+interface ExpandingService {
+  getQuickInfoAtPosition(
+    file: string,
+    at: number,
+    maximumLength: undefined,
+    verbosityLevel: number,
+  ): ts.QuickInfo | undefined;
+}
+
+function quickInfo(compiler: Compiler, input: CodeInProgress, at: number, verbosityLevel: number) {
+  const { start } = compiler.open(input);
+  const service: ExpandingService = compiler.service;
+  const found = service.getQuickInfoAtPosition(draft, start + at, undefined, verbosityLevel);
+  return found && { ...found, declaration: withoutAlias(ts.displayPartsToString(found.displayParts)) };
 }
 
 /** Signature help for the enclosing call, with the current parameter. */

@@ -90,7 +90,7 @@ export function hotStuffModel(bounds: HotStuffBounds): Model<V> {
     nodes: names.slice(0, correct.length + 1),
     // The property does not record which node did what, so it is compatible with the symmetry.
     properties: [among(correct, logAgreement<V>(logEventIn))],
-    sometimes: branches.map((_, index) => committed(`plan ${index + 1}`, correct)),
+    sometimes: branches.map((_, index) => committed(`command ${index + 1}`, correct)),
     // Any message may be redelivered, so a state need not record which ones have arrived, only their effects.
     network: { kind: "set" },
     // No message ever leaves this network, so looking for dead messages would save nothing.
@@ -185,7 +185,7 @@ interface Liar<Memory> {
 /** As soon as the faulty leader can form a QC, it sends all nodes every message that this QC allows. */
 function liarWith({ branches, correct, votes, shows }: Attack): Liar<Heard> {
   const messages = branches.flatMap((views, index) =>
-    messagesFor(branchOf(views, `plan ${index + 1}`), shows),
+    messagesFor(branchOf(views, `command ${index + 1}`), shows),
   );
   const sayWith = (certified: string): readonly Effect<V>[] =>
     messages

@@ -6,7 +6,7 @@ export const cells: readonly EditableCell[] = [
     judgedBy: ["lock-check"],
     replace: "const commits = ({ b2, b1, b0 }: CertifiedChain) => b1; // ← fix me",
     praise: /locks and commits: correct/,
-    untouched: /executes “plan 2” first/,
+    untouched: /executes “command 2” first/,
     solution:
       "const commits = ({ b2, b1, b0 }: CertifiedChain) => b0 !== null && b0.view === b2.view - 2 ? b0 : null;",
     mistakes: [

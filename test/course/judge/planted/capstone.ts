@@ -12,7 +12,7 @@ export const planted = variationsOf(reference, {
       return { ...rest, replay: replay.slice(0, 16) };
     },
   },
-  "passes only the first three promises to the valuesToPropose": {
+  "passes only the first three promises to valuesToPropose": {
     proposals: ({ slot, promises }, first, own, valuesToPropose) =>
       reference.proposals({ slot, promises: promises.slice(0, 3) }, first, own, valuesToPropose),
   },

@@ -62,12 +62,12 @@ export const tries: readonly WrongTry<LeaseModule>[] = [
     causes: ["serves no read before its replica is up to date"],
   },
   {
-    name: "is refusing to its leader only, also when its timeout is over",
+    name: "refuses all but its leader, even after its timeout",
     module: lease({
       mustRefuse: (role, candidate) =>
         role.kind === "leading" || (role.kind === "following" && role.leader?.node !== candidate),
     }),
-    causes: ["may promise to its own leader, and to anybody once it is no longer refusing"],
+    causes: ["may promise to its own leader, and to anybody once its timeout has expired"],
   },
   {
     name: "takes the last answer, whoever gave it",
@@ -79,6 +79,6 @@ export const tries: readonly WrongTry<LeaseModule>[] = [
           : last.sentAt + Math.floor((terms.timeout * (1 - terms.clockDrift)) / (1 + terms.clockDrift)) - 1;
       },
     }),
-    causes: ["holds the lease while a majority of the members is refusing"],
+    causes: ["holds the lease while a majority of the members refuses other candidates"],
   },
 ];

@@ -15,7 +15,7 @@
 #   12  2026-12-21  11b
 #
 # Lesson 13 comes early, to leave time for the final project. Project 2 (paxos-server) is good practice after week 5, but it
-# is not graded here, because lesson 03b shows the core of its solution.
+# is not graded here, because lessons 02 and 03 show the core of its solution.
 
 title: Distributed Systems
 hideSolutions: all # in the site, lab and workshop that you start with --course course.yaml

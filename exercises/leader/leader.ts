@@ -1,41 +1,51 @@
-import { endOf, itemsFrom, type Ballot, type SparseArray } from "paxoslab/core";
+import { itemsFrom, type Ballot, type SparseArray } from "paxoslab/core";
 import type { ClientCommand, Proposal, Slot, SlotProposal, Value } from "paxoslab/protocols/multi-paxos";
 
 /** The parts of a node's state that phase 1 is about. */
 export interface NodeState<C> {
   /** The highest ballot that the node has promised, for all slots. */
   readonly promised: Ballot | null;
-  /** By slot, the last proposal that the node has accepted. */
+  /** By slot, the node's last vote. `votesIn` turns it into a list. */
   readonly log: SparseArray<Proposal<C>>;
-  /** `next` is the first slot that the node has not applied. */
+  /** `next` is the node's commit index: the first slot that it has not applied. */
   readonly replica: { readonly next: Slot };
+}
+
+/** Phase 1a: the first slot that the node's prepare covers. `C` is the type of the commands. */
+export function firstSlotToPrepare<C>(state: NodeState<C>): Slot {
+  // TODO: This assumes that every vote of this node is for a chosen value.
+  return (votesIn(state).at(-1)?.slot ?? -1) + 1;
+}
+
+/** Phase 1b: the votes that an acceptor reports for slot `from` and all later ones. */
+export function reports<C>(state: NodeState<C>, _from: Slot): readonly SlotProposal<C>[] {
+  // TODO: This reports only the last vote, as if there were a single slot.
+  return votesIn(state).slice(-1);
 }
 
 /**
  * Phase 2a: the values that a new leader proposes in slot `from` and the following slots.
  *
- * @param promises for each acceptor of the quorum, the proposals that it has accepted, in any order.
- * @param own the commands that the leader's clients are waiting for. Each gets a slot of its own.
+ * @param promises for each acceptor of the quorum, the votes that it has reported.
+ * @param own the commands that the leader's clients are waiting for.
  */
 export function valuesToPropose<C>(
   _promises: readonly (readonly SlotProposal<C>[])[],
   _from: Slot,
   own: readonly ClientCommand<C>[],
 ): readonly Value<C>[] {
-  // TODO: this ignores all earlier leaders. Which slots may already be decided, and what goes into a gap?
-  return own.map((command): Value<C> => ({ kind: "commands", commands: [command] }));
+  // TODO: This ignores all earlier leaders.
+  return own.map(valueOf);
 }
 
-/** Phase 1a: the first slot that the candidate's prepare covers. */
-export function firstSlotToPrepare<C>({ log }: NodeState<C>): Slot {
-  // TODO: is every proposal in the log chosen? `replica.next` is the first slot that is not applied.
-  return endOf(log);
+// The rest of this file is complete.
+
+/** A node's votes, in ascending order of slot. */
+function votesIn<C>({ log }: NodeState<C>): readonly SlotProposal<C>[] {
+  return itemsFrom(log).map(({ index: slot, item }) => ({ slot, ...item }));
 }
 
-/** Phase 1b: the proposals that an acceptor reports for slot `from` and all later ones. */
-export function reports<C>({ log }: NodeState<C>, from: Slot): readonly SlotProposal<C>[] {
-  // TODO: is the last proposal enough?
-  return itemsFrom(log, from)
-    .map(({ index: slot, item }) => ({ slot, ...item }))
-    .slice(-1);
+/** The value that puts one command into a slot. */
+function valueOf<C>(command: ClientCommand<C>): Value<C> {
+  return { kind: "commands", commands: [command] };
 }

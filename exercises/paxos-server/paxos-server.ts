@@ -1,34 +1,34 @@
-import { unchanged, type Protocol } from "paxoslab/core";
+import { Process, protocolOf, type Ballot, type NodeId } from "paxoslab/core";
 
-export interface Operation {
-  readonly kind: "propose";
-  readonly value: string;
+export type Operation = { kind: "propose"; value: string };
+type Proposal = { ballot: Ballot; value: string };
+
+/** Every server runs this class, like the program of lesson 02. Its fields are its state, and you may add any handlers. */
+class Server extends Process<Server> {
+  /** The names of the fields that `this.save()` writes to disk. A restart resets all others. */
+  static durable = [] as const;
+
+  /** A client wants a value chosen. Answer with `this.send(client, "reply", { sequence, result })`, now or in a later step. */
+  onCall(_call: { sequence: number; operation: Operation }, _client: NodeId) {}
+
+  // The four messages of lesson 02. As long as you keep their fields, the judge can tell you which rule a failing run breaks.
+
+  onPrepare(_prepare: { ballot: Ballot }, _from: NodeId) {}
+
+  onPromise(_promise: { ballot: Ballot; accepted: Proposal | null }, _from: NodeId) {}
+
+  onAccept(_accept: Proposal, _from: NodeId) {}
+
+  onAccepted(_accepted: Proposal, _from: NodeId) {}
+
+  /** Runs when the timer of `this.setTimer("timeout", { min, max })` fires. */
+  onTimeout() {}
+
+  /** Only clients get replies. This handler just tells `send` which fields they have. */
+  onReply(_reply: { sequence: number; result: string }) {}
 }
 
-/** The result of a call is the chosen value, which may be that of another client. */
-export type ClientMessage =
-  | { readonly kind: "call"; readonly sequence: number; readonly operation: Operation }
-  | { readonly kind: "reply"; readonly sequence: number; readonly result: string };
-
-export interface Options {
-  /** The number of servers, which are the nodes 0 to `servers - 1`. Every higher node is a client. */
-  readonly servers: number;
-}
-
-/** The types of your protocol. Design the state and the disk, and add your own messages and timers. */
-interface Types {
-  readonly state: null;
-  readonly persisted: null;
-  readonly message: ClientMessage;
-  readonly timer: never;
-  readonly request: never;
-  readonly decision: never;
-}
-
-export function server({ servers }: Options): Protocol<Types> {
-  return {
-    name: `Paxos with ${servers} servers`,
-    initial: () => null,
-    step: (state) => unchanged(state),
-  };
+/** The servers are the nodes 0 to `servers - 1`, and every higher node is a client. */
+export function server({ servers }: { servers: number }) {
+  return protocolOf(Server, servers);
 }

@@ -1,10 +1,7 @@
 import { digestOf } from "paxoslab/protocols/byzantine";
-import type { NodeId, NodeSet } from "paxoslab/core";
+import type { NodeId } from "paxoslab/core";
 
-/** The primary of a view. There are 3f + 1 replicas, from 0 to 3f, where f is the number of faults. */
-const primaryOf = (view: number, faults: number): NodeId => view % (3 * faults + 1);
-
-/** The assignment of a sequence number to a digest in one view. */
+/** The assignment of a sequence number to a request in one view. The request is named by its digest. */
 export interface Ordering {
   readonly view: number;
   readonly sequence: number;
@@ -30,67 +27,31 @@ export type Log = readonly (PrePrepare | Vote)[];
 export interface Backup {
   readonly faults: number;
   readonly view: number;
-  /** False during a view change, until the backup has entered the new view. */
+  /** False from the moment when the backup leaves a view until it enters the next. */
   readonly isActive: boolean;
-  /** The low water mark h: its last stable checkpoint. The high water mark H is `low + logSize`. */
+  readonly log: Log;
+  /** These two are for checkpoints, which `isInRange` deals with. */
   readonly low: number;
   readonly logSize: number;
-  readonly log: Log;
 }
 
-/** Section 4.2: whether the backup accepts a pre-prepare. */
-export function mayAccept({ view }: Backup, message: PrePrepare): boolean {
-  // TODO: the view and the digest are not all that a backup checks.
-  return message.view === view && message.digest === digestOf(message.batch);
-}
-
-/** prepared(m, v, n, i). The ordering contains m, v and n. */
-export function isPrepared(log: Log, { sequence, digest }: Ordering, faults: number): boolean {
-  // TODO: this counts messages from any sender and of any view.
-  const prepares = log.filter(
-    (message) => message.kind === "prepare" && message.sequence === sequence && message.digest === digest,
-  );
-  return prepares.length >= 2 * faults;
-}
-
-/** committed-local(m, v, n, i). */
-export function isCommittedLocal(log: Log, ordering: Ordering, faults: number): boolean {
-  // TODO: a prepared request also needs a quorum of commits.
-  return isPrepared(log, ordering, faults);
-}
-
-/** A prepared certificate: the pre-prepare, and at least 2f different backups whose prepares match it. */
+/** Stands for the pre-prepare, and for the matching prepares of these backups. */
 export interface Certificate extends Ordering {
-  readonly backups: NodeSet;
-}
-
-/**
- * Section 4.4, P: what a view change reports from this log. One certificate for each sequence number after the last stable
- * checkpoint at which a request has prepared, in ascending order. If it prepared in several views, take the latest.
- */
-export function certificates(_log: Log, _stable: number, _faults: number): readonly Certificate[] {
-  // TODO: which requests does the next view have to hear of?
-  return [];
+  readonly backups: readonly NodeId[];
 }
 
 export interface ViewChange {
   readonly view: number;
   readonly replica: NodeId;
-  /** Its last stable checkpoint. The proof that it is stable has been checked. */
-  readonly stable: number;
   readonly prepared: readonly Certificate[];
+  /** The sender's last stable checkpoint. */
+  readonly stable: number;
 }
 
-/** What a new view orders at a sequence number. Null stands for the null request, which does nothing. */
+/** What a new view puts at a sequence number. Null stands for a no-op. */
 export interface Order {
   readonly sequence: number;
   readonly digest: string | null;
-}
-
-/** Section 4.4, O: what a new view with these view changes must order, by ascending sequence number, without gaps. */
-export function ordersOf(viewChanges: readonly ViewChange[]): readonly Order[] {
-  // TODO: this uses only the first view change, and leaves gaps.
-  return (viewChanges[0]?.prepared ?? []).map(({ sequence, digest }) => ({ sequence, digest }));
 }
 
 export interface NewView {
@@ -100,8 +61,80 @@ export interface NewView {
   readonly orders: readonly Order[];
 }
 
-/** Whether the orders of a new view follow from its view changes, and the view changes contain valid proofs. */
+/** Whether the backup supports a pre-prepare. */
+export function mayAccept(backup: Backup, message: PrePrepare): boolean {
+  if (!isInRange(backup, message.sequence)) return false;
+  // TODO: This checks only the view and the digest.
+  return message.view === backup.view && message.digest === digestOf(message.batch);
+}
+
+/** Whether the log holds a certificate for this ordering. */
+export function isPrepared(log: Log, { sequence, digest }: Ordering, faults: number): boolean {
+  // TODO: This counts messages, from any sender and of any view.
+  const prepares = log.filter(
+    (message) => message.kind === "prepare" && message.sequence === sequence && message.digest === digest,
+  );
+  return prepares.length >= 2 * faults;
+}
+
+/** Whether this replica may execute the request, which the paper calls "committed-local". */
+export function isCommittedLocal(log: Log, ordering: Ordering, faults: number): boolean {
+  // TODO: This executes a request as soon as it is prepared.
+  return isPrepared(log, ordering, faults);
+}
+
+/** The certificate that a view-change reports for one sequence number, or null. */
+function certificateFor(_log: Log, _sequence: number, _faults: number): Certificate | null {
+  // TODO: This tells the next primary nothing.
+  return null;
+}
+
+/** The value-selection rule for one sequence number, given all certificates that were reported for it. */
+function digestFor(reported: readonly Certificate[]): string | null {
+  // TODO: This adopts whichever certificate comes first.
+  return reported[0]?.digest ?? null;
+}
+
+/** Whether the backup enters a new view. */
 export function isJustified(newView: NewView, faults: number): boolean {
-  // TODO: this checks only the sender, but the new primary may be faulty too.
+  if (!newView.viewChanges.every(isWellFormed)) return false;
+  // TODO: This checks only the sender, but the new primary may be the liar.
   return newView.replica === primaryOf(newView.view, faults);
+}
+
+// The rest of this file is complete.
+
+/** The replicas are numbered from 0 to 3f, and take turns. */
+function primaryOf(view: number, faults: number): NodeId {
+  return view % (3 * faults + 1);
+}
+
+/** Whether a sequence number lies after the backup's checkpoint, and not so far that a liar could fill its log. */
+function isInRange({ low, logSize }: Backup, sequence: number): boolean {
+  return low < sequence && sequence <= low + logSize;
+}
+
+/** Whether a view-change has at most one certificate for each sequence number, and none that its checkpoint has settled. */
+function isWellFormed({ stable, prepared }: ViewChange): boolean {
+  const numbers = prepared.map(({ sequence }) => sequence);
+  return new Set(numbers).size === numbers.length && numbers.every((sequence) => sequence > stable);
+}
+
+/** All certificates of a view-change whose sender has this checkpoint. */
+export function certificates(log: Log, stable: number, faults: number): readonly Certificate[] {
+  const numbers = new Set(log.map(({ sequence }) => sequence).filter((sequence) => sequence > stable));
+  return [...numbers]
+    .sort((a, b) => a - b)
+    .flatMap((sequence) => certificateFor(log, sequence, faults) ?? []);
+}
+
+/** What a new view must order, from the latest checkpoint up to the last sequence number that has a certificate. */
+export function ordersOf(viewChanges: readonly ViewChange[]): readonly Order[] {
+  const reported = viewChanges.flatMap(({ prepared }) => prepared);
+  const low = Math.max(0, ...viewChanges.map(({ stable }) => stable));
+  const high = Math.max(low, ...reported.map(({ sequence }) => sequence));
+  return Array.from({ length: high - low }, (_, nth) => low + 1 + nth).map((sequence) => ({
+    sequence,
+    digest: digestFor(reported.filter((certificate) => certificate.sequence === sequence)),
+  }));
 }

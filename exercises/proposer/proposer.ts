@@ -1,4 +1,4 @@
-import { broadcast, unchanged, type Ballot, type NodeId } from "paxoslab/core";
+import { broadcast, highestBallot, sameBallot, unchanged, type Ballot, type NodeId } from "paxoslab/core";
 import type {
   Nack,
   Promise,
@@ -8,73 +8,77 @@ import type {
   ProposerTransition,
 } from "paxoslab/protocols/single-decree";
 
-/** Your proposer. So far it does not wait for a quorum, always proposes its own value, and reuses its ballot. */
-export function proposerRole<V>(): ProposerRole<V> {
+/** Phase 1a, the unique-ballot rule. Remove the underscore from a parameter when you need it. */
+function chooseBallot(self: NodeId, _highest: Ballot | null): Ballot {
+  // TODO: This uses the same ballot every time.
+  return { round: 1, node: self };
+}
+
+/** Phase 2a, the value-selection rule. The promise has a `ballot`, and the vote that it reports in `accepted`, or null. */
+function onPromise<V>(
+  state: ProposerState<V>,
+  _from: NodeId,
+  _promise: Promise<V>,
+  { quorums }: ProposerContext,
+): ProposerTransition<V> {
+  const { phase, task } = state;
+  if (phase.kind !== "preparing" || task === null) return unchanged(state);
+  // TODO: This proposes the client's value after any one promise.
+  const { ballot } = phase;
+  const { value } = task;
   return {
-    initial: { highest: null, task: null, phase: { kind: "idle" } },
-    onPropose,
-    onPromise,
-    onNack,
-    onRetry,
-    onLearned,
+    state: { ...state, phase: { kind: "accepting", ballot, value } },
+    effects: broadcast(quorums.acceptors, { kind: "accept" as const, ballot, value }),
   };
 }
 
-/** A client asks for `value` to be chosen. A proposer that already has a task ignores the request. */
-function onPropose<V>(state: ProposerState<V>, value: V, context: ProposerContext): ProposerTransition<V> {
-  if (state.task !== null) return unchanged(state);
-  return begin(state, { value, attempt: 1 }, context);
-}
+// The rest of this file is complete.
 
-/** Phase 1a: starts a ballot for the task, and asks every acceptor for a promise. */
+/** Starts a ballot: writes it to disk, asks every acceptor for a promise, and sets a timeout for the replies. */
 function begin<V>(
   state: ProposerState<V>,
   task: { readonly value: V; readonly attempt: number },
   { self, quorums, retry }: ProposerContext,
 ): ProposerTransition<V> {
-  // TODO: Is this ballot higher than every ballot that you know of? Would you remember it after a crash?
-  const ballot: Ballot = { round: 1, node: self };
+  const ballot = chooseBallot(self, state.highest);
   return {
-    state: { ...state, task, phase: { kind: "preparing", ballot, promises: [], highestAccepted: null } },
+    state: {
+      highest: ballot,
+      task,
+      phase: { kind: "preparing", ballot, promises: [], highestAccepted: null },
+    },
     effects: [
+      { kind: "persist", value: { highest: ballot } },
       ...broadcast(quorums.acceptors, { kind: "prepare" as const, ballot }),
       { kind: "set-timer", timer: "retry", after: retry.patience(task.attempt) },
     ],
   };
 }
 
-/** The acceptor `from` has sent a promise. Once a quorum has promised, phase 2a begins. */
-function onPromise<V>(
+/** A client asks for `value` to be chosen. */
+function onPropose<V>(state: ProposerState<V>, value: V, context: ProposerContext): ProposerTransition<V> {
+  return state.task === null ? begin(state, { value, attempt: 1 }, context) : unchanged(state);
+}
+
+/** An acceptor has refused `ballot`, because it has promised a higher one. The proposer waits before it tries again. */
+function onNack<V>(
   state: ProposerState<V>,
-  _from: NodeId,
-  _message: Promise<V>,
-  { quorums }: ProposerContext,
+  { ballot, promised }: Nack,
+  { retry }: ProposerContext,
 ): ProposerTransition<V> {
   const { phase, task } = state;
-  if (phase.kind !== "preparing" || task === null) return unchanged(state);
-  // TODO: Which ballot is this promise for? How many promises do you need? May you propose your own value?
-  const { ballot } = phase;
+  const next = { ...state, highest: highestBallot(state.highest, promised) };
+  if (task === null || phase.kind === "idle" || !sameBallot(ballot, phase.ballot)) return unchanged(next);
   return {
-    state: { ...state, phase: { kind: "accepting", ballot, value: task.value } },
-    effects: broadcast(quorums.acceptors, { kind: "accept" as const, ballot, value: task.value }),
+    state: { ...next, phase: { kind: "idle" } },
+    effects: [{ kind: "set-timer", timer: "retry", after: retry.backoff(task.attempt) }],
   };
 }
 
-/** An acceptor has refused `ballot`, because it has promised the higher ballot `promised`. */
-function onNack<V>(
-  state: ProposerState<V>,
-  _message: Nack,
-  _context: ProposerContext,
-): ProposerTransition<V> {
-  // TODO: How high must your next ballot be? When do you try again?
-  return unchanged(state);
-}
-
-/** The `retry` timer has fired before a value was learned. */
+/** The timer has fired before a value was learned. */
 function onRetry<V>(state: ProposerState<V>, context: ProposerContext): ProposerTransition<V> {
   const { task } = state;
-  if (task === null) return unchanged(state);
-  return begin(state, { ...task, attempt: task.attempt + 1 }, context);
+  return task === null ? unchanged(state) : begin(state, { ...task, attempt: task.attempt + 1 }, context);
 }
 
 /** The node has learned the chosen value, so the task is done. */
@@ -84,4 +88,9 @@ function onLearned<V>(state: ProposerState<V>): ProposerTransition<V> {
     state: { ...state, task: null, phase: { kind: "idle" } },
     effects: [{ kind: "cancel-timer", timer: "retry" }],
   };
+}
+
+export function proposerRole<V>(): ProposerRole<V> {
+  const initial: ProposerState<V> = { highest: null, task: null, phase: { kind: "idle" } };
+  return { initial, onPropose, onPromise, onNack, onRetry, onLearned };
 }

@@ -10,6 +10,7 @@ import {
   type Value,
 } from "paxoslab/protocols/multi-paxos";
 
+/** `S` is the type of the service's state, `C` that of its commands, and `R` that of their results. */
 export interface ReplicaState<S, C, R> {
   readonly replica: Replica<S, R>;
   /** By slot, the values that are chosen but cannot be executed yet. */
@@ -43,7 +44,7 @@ export function execute<S, C, R>(
   let { service, sessions } = replica;
   const executed: Executed<C, R>[] = [];
   for (const { client, sequence, command } of commandsIn(value)) {
-    // TODO: has this command been executed before? How can you tell?
+    // TODO: This executes every copy of a command.
     const { state, result } = machine.apply(service, command);
     service = state;
     sessions = withItem(sessions, client, { sequence, result });
@@ -59,12 +60,12 @@ export function onChosen<S, C, R>(
   value: Value<C>,
   machine: Service<S, C, R>,
 ): Step<S, C, R> {
-  // TODO: if this is not the next slot, keep the value for later. Which clients are waiting for the executed commands?
+  // TODO: This executes each slot as soon as it arrives, and answers nobody.
   return { state: { ...state, replica: execute(state.replica, value, machine).replica }, answers: [] };
 }
 
 /** A client sends a command, or sends it again because the answer was lost. Other code proposes it. */
 export function onAsked<S, C, R>(state: ReplicaState<S, C, R>, request: ClientCommand<C>): Step<S, C, R> {
-  // TODO: is the result already known?
+  // TODO: This makes the client wait, even if its result is already known.
   return { state: { ...state, waiting: withItem(state.waiting, request.client, request) }, answers: [] };
 }

@@ -20,7 +20,7 @@ export interface NodeState<C> {
 
 /**
  * Each slot is an instance of single-decree Paxos. If a value was chosen there at a lower ballot, the quorum that accepted it
- * intersects the quorum that promised, and the highest report carries that value (P2c). In a slot without reports nothing can
+ * intersects the quorum that promised, and the highest report carries that value. In a slot without reports nothing can
  * be chosen at a lower ballot, so the leader is free, and proposes a no-op so that replicas can execute the later slots.
  */
 export function valuesToPropose<C>(
@@ -37,8 +37,10 @@ export function valuesToPropose<C>(
     { length: end - from },
     (_, nth): Value<C> => highest.get(from + nth)?.value ?? noOp,
   );
-  return [...reported, ...own.map((command): Value<C> => ({ kind: "commands", commands: [command] }))];
+  return [...reported, ...own.map(valueOf)];
 }
+
+const valueOf = <C>(command: ClientCommand<C>): Value<C> => ({ kind: "commands", commands: [command] });
 
 const ballotOf = <C>(proposal: Proposal<C> | undefined): Ballot | null => proposal?.ballot ?? null;
 

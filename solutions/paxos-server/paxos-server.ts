@@ -21,11 +21,11 @@ export interface Operation {
 }
 
 /** The result of a call is the chosen value, which may be that of another client. */
-export type ClientMessage =
+type ClientMessage =
   | { readonly kind: "call"; readonly sequence: number; readonly operation: Operation }
   | { readonly kind: "reply"; readonly sequence: number; readonly result: string };
 
-export interface Options {
+interface Options {
   /** The number of servers, which are the nodes 0 to `servers - 1`. Every higher node is a client. */
   readonly servers: number;
 }

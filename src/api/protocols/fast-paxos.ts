@@ -31,6 +31,6 @@ export {
 } from "../../protocols/fast-paxos/index.ts";
 
 // Used by the course
-export { fastFlexible, fastPaxosPhrases, uncheckedSizes } from "../../protocols/fast-paxos/index.ts";
+export { fastFlexible, uncheckedSizes } from "../../protocols/fast-paxos/index.ts";
 
 export * from "../compat/protocols/fast-paxos.ts";

@@ -1,4 +1,4 @@
 // Used by the course
-export type { Campaign, Disk, LeaderPart, Memory, Recovered } from "../../protocols/joined-log/index.ts";
+export type { Campaign, Disk, Memory, Recovered } from "../../protocols/joined-log/index.ts";
 
 export * from "../compat/protocols/joined-log.ts";

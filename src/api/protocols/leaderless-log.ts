@@ -1,9 +1,4 @@
 // Used by the course
-export {
-  type Batch,
-  type BatchingInput,
-  type Command,
-  leaderlessLog,
-} from "../../protocols/leaderless-log/index.ts";
+export { type Command, leaderlessLog } from "../../protocols/leaderless-log/index.ts";
 
 export * from "../compat/protocols/leaderless-log.ts";

@@ -40,7 +40,4 @@ export {
   singleDecreeSafety,
 } from "../../protocols/single-decree/index.ts";
 
-// Used by the course
-export { singleDecreePhrases } from "../../protocols/single-decree/index.ts";
-
 export * from "../compat/protocols/single-decree.ts";

@@ -76,6 +76,7 @@ export type {
   Letter,
   PlayerCard,
   Fact,
+  Breach,
   Debug,
   Strike,
 } from "./playback/data.ts";

@@ -44,15 +44,15 @@ const entries: CatalogueEntry[] = [
     load: () => import("./exercises/quorum/judge.ts"),
   }),
   entry("acceptor", "The acceptor", "02-single-decree", 25, [], {
-    task: "the memory of Paxos: what to promise, accept, refuse and persist",
+    task: "the promise rule and the accept rule",
     load: () => import("./exercises/acceptor/judge.ts"),
   }),
   entry("proposer", "The proposer", "02-single-decree", 30, [], {
-    task: "lead a ballot through both phases, and adopt a value that may have been chosen",
+    task: "the unique-ballot rule and the value-selection rule",
     load: () => import("./exercises/proposer/judge.ts"),
   }),
   entry("learner", "The learner", "02-single-decree", 15, [], {
-    task: "detect from the acceptors' votes that a value is chosen",
+    task: "the learning rule, for the votes of any ballot",
     load: () => import("./exercises/learner/judge.ts"),
   }),
   entry("durable-acceptor", "The acceptor and its disk", "03-failures", 15, ["acceptor"], {
@@ -62,12 +62,12 @@ const entries: CatalogueEntry[] = [
   project("kv-server", "A key-value server", "03-failures", 90, [], {
     task: "build a server that executes each call exactly once, despite retries and restarts",
   }),
+  project("paxos-server", "A Paxos server", "04-duels", 120, ["acceptor", "proposer"], {
+    task: "build all of single-decree Paxos, with its timers and its disk",
+  }),
   entry("backoff", "Backoff", "04b-how-long-to-wait", 15, ["proposer"], {
     task: "how long to wait after a nack, so that duelling proposers make progress",
     load: () => import("./exercises/backoff/judge.ts"),
-  }),
-  project("paxos-server", "A Paxos server", "04b-how-long-to-wait", 180, ["acceptor", "proposer"], {
-    task: "build all of single-decree Paxos, with its timers and its disk",
   }),
   entry("leader", "The new leader", "05-multi-paxos", 30, ["proposer"], {
     task: "which slots to ask about, what to adopt, and what fills the gaps",

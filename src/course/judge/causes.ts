@@ -5,7 +5,7 @@ import type { Exercise } from "./exercise.ts";
 import type { Json } from "./plain-data.ts";
 import { anyPort, type CallsOf } from "./port.ts";
 import { inProcess, type Question } from "./subject.ts";
-import type { CaseResult } from "./verdict.ts";
+import { plainestFirst, type CaseResult } from "./verdict.ts";
 
 /**
  * Maps each failed check that is probably a consequence to the check that the student should fix first.
@@ -38,7 +38,7 @@ export function causesOf(
     const other = failed.find((candidate) => precedes(candidate, result));
     if (other !== undefined) link(result.name, other.name);
   }
-  const first = failed.find((one) => !causes.has(one.name) && !isRun(one.name));
+  const first = plainestFirst(failed).find((one) => !causes.has(one.name) && !isRun(one.name));
   if (first === undefined) return causes;
   for (const one of failed)
     if (!causes.has(one.name) && (isOneMistake || isRun(one.name))) link(one.name, first.name);

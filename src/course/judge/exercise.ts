@@ -2,7 +2,7 @@ import type { GenericSchema } from "valibot";
 import type { Random } from "../../protocols/core/index.ts";
 import type { Trace } from "../../engine/sim/index.ts";
 import type { Milestone } from "../figures/space-time/view.ts";
-import type { Playback } from "../figures/playback/data.ts";
+import type { Breach, Playback } from "../figures/playback/data.ts";
 import type { TestCase } from "../scenarios/learner-functions.ts";
 import type { Json } from "./plain-data.ts";
 import type { CallSources, Transcript } from "./transcript.ts";
@@ -230,6 +230,8 @@ export interface Finding {
   readonly sentence: string;
   /** Replaces the check's `why`, where that does not fit this mistake. */
   readonly why?: string;
+  /** Replaces the check's `hint`, where the failing run shows what the mistake is about. @internal */
+  readonly hint?: number;
   readonly counterexample?: FailingRun;
   /** The lines of a program that reproduces the failure when pasted at the end of the solution. */
   readonly calls?: readonly string[];
@@ -275,6 +277,8 @@ export interface FailingRun {
   readonly stepNumbers?: readonly number[];
   /** In a project, the calls, replies and faults of the run, in a few sentences. */
   readonly summary?: readonly string[];
+  /** In a run of single-decree Paxos, the first rule that is broken, if the messages show one. */
+  readonly breach?: Breach;
   /** The data for the player, which animates the run. Only a local check adds it, not the grader. @internal */
   readonly playback?: Playback;
 }

@@ -82,5 +82,6 @@ export {
   unsafeShare,
   harmfulCase,
 } from "./verdict.ts";
+export { breachLines } from "./breach-report.ts";
 export { verdictHtml } from "./verdict-html.ts";
 export { oneLine } from "./sentences.ts";

@@ -146,10 +146,10 @@ function withCause(
   return { ...one, followsFrom, ...(hint !== undefined && { hint }) };
 }
 
-/** The names of rules are internal to an exercise, and stay out of reports. */
+/** The names of rules are internal to an exercise, and the hint is already in the result. */
 function withoutRules(result: CaseResult): CaseResult {
   if (result.outcome.kind !== "failed") return result;
-  const { rules: _, ...finding } = result.outcome.finding;
+  const { rules: _, hint: __, ...finding } = result.outcome.finding;
   return { ...result, outcome: { kind: "failed", finding } };
 }
 
@@ -238,17 +238,17 @@ function runCase<Calls>(
   }
 }
 
-const resultOf = <Calls>({ name, why, points, hint }: Case<Calls>, outcome: Outcome): CaseResult => ({
-  name,
-  // The check's reason explains a wrong answer, and would mislead after an exception or a timeout.
-  why:
-    outcome.kind === "misbehaved"
-      ? ""
-      : ((outcome.kind === "failed" ? outcome.finding.why : undefined) ?? why),
-  of: points,
-  outcome,
-  ...(typeof hint === "number" && { hint }),
-});
+function resultOf<Calls>(check: Case<Calls>, outcome: Outcome): CaseResult {
+  const { why = check.why, hint = check.hint } = outcome.kind === "failed" ? outcome.finding : {};
+  return {
+    name: check.name,
+    // The check's reason explains a wrong answer, and would mislead after an exception or a timeout.
+    why: outcome.kind === "misbehaved" ? "" : why,
+    of: check.points,
+    outcome,
+    ...(typeof hint === "number" && { hint }),
+  };
+}
 
 /** Repeats questions in a fresh instance of the solution. Returns null if the answers are the same. */
 function recheck(

@@ -1,4 +1,5 @@
 import { formatCount as count } from "../../text/index.ts";
+import { breachLines } from "./breach-report.ts";
 import { isUnsafe, type FailingRun, type Finding } from "./exercise.ts";
 import type { MisbehaviourKind } from "./subject.ts";
 import { catalogued } from "./catalogue.ts";
@@ -159,11 +160,22 @@ export function inDisplayOrder({ exercise, cases, bonus }: Verdict): readonly Ca
   return catalogued(exercise).isProject ? [...cases, ...(bonus ? [bonus] : [])] : mendFirst(cases);
 }
 
+/** Sorts failed checks by the number of calls that reproduce them. One that only a whole run shows comes last. */
+export function plainestFirst<Case extends Pick<CaseResult, "outcome">>(
+  failed: readonly Case[],
+): readonly Case[] {
+  const size = ({ outcome }: Case): number =>
+    runOf(outcome) === null
+      ? callsOf(outcome).filter((line) => /^const r\d/.test(line)).length
+      : Number.MAX_VALUE;
+  return failed.toSorted((a, b) => size(a) - size(b));
+}
+
 /** Sorts checks in the order in which to fix them: each cause followed by its consequences, and then those that did not fail. */
 export function mendFirst<Case extends Pick<CaseResult, "name" | "outcome" | "followsFrom">>(
   cases: readonly Case[],
 ): readonly Case[] {
-  const causes = cases.filter((one) => isWrong(one) && one.followsFrom === undefined);
+  const causes = plainestFirst(cases.filter((one) => isWrong(one) && one.followsFrom === undefined));
   return [
     ...causes.flatMap((cause) => [cause, ...cases.filter(({ followsFrom }) => followsFrom === cause.name)]),
     ...cases.filter((one) => !isWrong(one)),
@@ -232,7 +244,7 @@ const caseLine = (one: CaseResult): string => `${signOf(one)} ${one.name} (${poi
  *
  * @param width the minimum width of the numbers.
  */
-export function numberedSteps({ story, stepNumbers }: FailingRun, width = 0): readonly string[] {
+export function numberedSteps({ story, stepNumbers, breach }: FailingRun, width = 0): readonly string[] {
   return story.flatMap((text, index) => {
     const step = stepNumbers?.[index] ?? index + 1;
     const omitted = step - (stepNumbers?.[index - 1] ?? index) - 1;
@@ -242,6 +254,8 @@ export function numberedSteps({ story, stepNumbers }: FailingRun, width = 0): re
     return [
       ...(omitted > 0 ? [`${indent}… ${count(omitted, "step")} omitted …`] : []),
       number + first,
+      ...(step === breach?.step ? [`${indent}✗ This step breaks the ${breach.rule}.`] : []),
+      ...(step === breach?.earlierStep ? [`${indent}! Step ${breach.step} contradicts this one.`] : []),
       ...others.map((line) => indent + line),
     ];
   });
@@ -259,6 +273,7 @@ function caseText(one: CaseResult, before: readonly CaseResult[]): readonly stri
     caseLine(one),
     ...(one.followsFrom === undefined ? [] : [`    ${sameMistakeText(one.followsFrom)}`]),
     `    ${complaint(one.outcome)}`,
+    ...breachLines(run?.breach).map((line) => `    ${line}`),
     ...(one.followsFrom === undefined && one.why !== "" ? [`    Why it matters: ${one.why}`] : []),
     ...(calls.length === 0 ? [] : [`    ${callsTitle}`, ...calls]),
     ...(summary.length === 0 ? [] : [`    ${summaryTitle}`, ...summary.map((line) => `      · ${line}`)]),

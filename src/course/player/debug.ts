@@ -16,6 +16,7 @@ import {
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import type {
+  Debug,
   DetailLine,
   Letter,
   Move,
@@ -44,8 +45,8 @@ export interface DebugRun<V extends ProtocolTypes> {
   readonly failingEvent?: number;
   /** Names `failingEvent` if it is only the place to start reading, as in a run that makes no progress. */
   readonly landmark?: string;
-  /** An earlier event that leads to the failure. The player opens at its step. */
-  readonly cause?: { readonly event: number; readonly label: string; readonly text: string };
+  /** Marks the step at which the player opens. `stepOf` gives the number of the step that contains an event of the trace. */
+  readonly mark?: (stepOf: (event: number) => number) => Pick<Debug, "cause"> & Pick<Playback, "breach">;
   /** A remark shown below the player. */
   readonly note?: string;
 }
@@ -105,16 +106,16 @@ class DebugBuilder<V extends ProtocolTypes> {
   }
 
   build(): Playback {
-    const { title, trace, note, landmark, cause, failingEvent = Infinity } = this.#run;
+    const { title, trace, note, landmark, mark, failingEvent = Infinity } = this.#run;
     const texts = new Map(tell(trace, this.#phrases()).map(({ from, text }) => [from, text]));
-    let failingStep = 0;
-    let causeStep = 0;
+    const steps: number[] = [];
     for (let from = 0, to; from < trace.events.length; from = to) {
       to = endOfStep(trace.events, from);
       this.#add(from, to, texts.get(from));
-      if (from <= failingEvent) failingStep = this.#moves.length;
-      if (cause && from <= cause.event) causeStep = this.#moves.length;
+      while (steps.length < to) steps.push(this.#moves.length);
     }
+    const stepOf = (event: number): number => steps[event] ?? this.#moves.length;
+    const { cause, breach } = mark?.(stepOf) ?? {};
     return {
       title,
       lanes: trace.names,
@@ -128,10 +129,11 @@ class DebugBuilder<V extends ProtocolTypes> {
       debug: {
         trees: this.#trees.table,
         inspected: this.#inspected,
-        failingStep,
+        failingStep: stepOf(failingEvent),
         ...(landmark !== undefined && { landmark }),
-        ...(cause && { cause: { step: causeStep, label: cause.label, text: cause.text } }),
+        ...(cause && { cause }),
       },
+      ...(breach && { breach }),
       ...(note !== undefined && { note }),
     };
   }

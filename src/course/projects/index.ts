@@ -4,7 +4,6 @@ import type { Project } from "./project.ts";
 import { replicatedStore } from "./replicated-store.ts";
 
 export { retryInterval, ScheduleError, scheduleLimits, type Schedule } from "../../engine/rounds/index.ts";
-export { lastReply, testedCause, type Cause } from "./cause.ts";
 export {
   answerDeadline,
   type Project,

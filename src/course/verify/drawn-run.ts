@@ -8,7 +8,7 @@ import {
 } from "../../protocols/core/index.ts";
 import type { Milestone } from "../figures/space-time/view.ts";
 import { playbackHtml } from "../figures/playback/html.ts";
-import type { Playback } from "../figures/playback/data.ts";
+import type { Breach, Playback } from "../figures/playback/data.ts";
 import { counterexamplePlaybackOf } from "../player/player.ts";
 import type { Trace } from "../../engine/sim/index.ts";
 
@@ -26,6 +26,8 @@ export interface RunToDraw<V extends ProtocolTypes> {
   readonly problem?: string;
   /** Precomputed data for the player. The process that judged the run supplies it, because it knows more than the trace does. */
   readonly playback?: Playback;
+  /** @internal */
+  readonly breach?: Breach;
   /** The line of the learner's code that created a message. */
   readonly lineOf?: (message: V["message"]) => number | null;
   readonly trace: Trace<V>;
@@ -58,6 +60,7 @@ export function playbackOfRun<V extends ProtocolTypes>({
   milestones = [],
   phrases,
   lineOf,
+  breach,
 }: RunToDraw<V>): Playback {
   const note =
     lap === undefined
@@ -71,7 +74,7 @@ export function playbackOfRun<V extends ProtocolTypes>({
     ...(phrases && { phrases }),
     ...(lineOf && { lineOf }),
   });
-  return lap === undefined ? playback : { ...playback, cycleStart: lap.sentence };
+  return { ...playback, ...(lap && { cycleStart: lap.sentence }), ...(breach && { breach }) };
 }
 
 /** The cycle of an infinite run: the sentences from this index on repeat forever. */

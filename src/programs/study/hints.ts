@@ -16,7 +16,9 @@ export async function hintsOf(slug: string): Promise<readonly Hint[]> {
 
 export function hintsIn(markdown: string): readonly Hint[] {
   const folded = /<details><summary>(?<title>.*?)<\/summary>(?<text>.*?)<\/details>/gs;
-  return [...markdown.matchAll(folded)].map(({ groups }) => ({
+  // A task may fold other passages too. Without the heading, as in some courses' own exercises, all count as hints.
+  const section = markdown.slice(Math.max(0, markdown.search(/^## Hints$/m)));
+  return [...section.matchAll(folded)].map(({ groups }) => ({
     title: groups!["title"]!.trim(),
     text: unfolded(groups!["text"]!.trim()),
   }));

@@ -163,7 +163,10 @@ function withPlaybacks(verdict: Verdict, lines: MessageLines): Verdict {
       ...(run.isBeginning && { until: shownOfEndlessRun, note: "This is only the beginning of the run." }),
       ...(run.isShortest === true && { note: "No shorter run of this model fails." }),
     });
-    const finding = { ...outcome.finding, counterexample: { ...run, playback } };
+    const finding = {
+      ...outcome.finding,
+      counterexample: { ...run, playback: { ...playback, ...(run.breach && { breach: run.breach }) } },
+    };
     return { ...one, outcome: { ...outcome, finding } };
   });
   return { ...verdict, cases };

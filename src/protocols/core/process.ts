@@ -120,10 +120,9 @@ export function protocolOf<P extends object>(
         throw new TypeError(
           `${name} calls save(), so it must list the fields to save, as in: static durable = ["votedFor"] as const`,
         );
-      effects.push({
-        kind: "persist",
-        value: Object.fromEntries(durable.map((field) => [field, stored(node[field])])),
-      });
+      const value: Fields = {};
+      for (const field of durable) value[field] = copyOf(stored(node[field]));
+      effects.push({ kind: "persist", value });
     };
     const node = new Class({ context, n, effects, save } satisfies Surroundings as never) as Fields;
     return node;
@@ -135,14 +134,10 @@ export function protocolOf<P extends object>(
     step(state, input, context) {
       const effects: Effect<ProtocolTypes>[] = [];
       const node = create(context, effects);
-      restore(node, {
-        ...(state as Fields),
-        ...(input.kind === "start" && (input.persisted as Fields | null)),
-      });
+      restore(node, state as Fields);
+      if (input.kind === "start") restore(node, (input.persisted ?? {}) as Fields);
       handle(name, node, input, context.self);
-      const next = stateOf(node);
-      // The player and the monitors recognise an ignored input by the identity of the state.
-      return { state: sameData(next, state) ? state : next, effects };
+      return { state: stateOf(node, state as Fields), effects };
     },
   };
   return protocol as unknown as Protocol<ProcessTypes<P>>;
@@ -174,21 +169,26 @@ function compareEntries(a: unknown, b: unknown): number {
 
 /** The checker needs plain data, in which equal states look alike. */
 const stored = (field: unknown): unknown =>
-  field instanceof Set || field instanceof Map ? copyOf([...field]).sort(compareEntries) : copyOf(field);
+  field instanceof Set || field instanceof Map ? [...field].sort(compareEntries) : field;
 
-const stateOf = (node: Fields): Fields =>
-  Object.fromEntries(Object.entries(node).map(([name, field]) => [name, stored(field)]));
+/** Shares whatever has not changed, because the player and the monitors recognise an ignored input by the identity of the state. */
+function stateOf(node: Fields, before: Fields = {}): Fields {
+  let state = before;
+  for (const name in node) {
+    const data = stored(node[name]);
+    if (sameData(data, before[name])) continue;
+    if (state === before) state = { ...before };
+    state[name] = copyOf(data);
+  }
+  return state;
+}
 
 /** The initial value of a field tells which arrays stand for a `Set` or a `Map`. */
 function restore(node: Fields, state: Fields): void {
-  for (const [name, data] of Object.entries(copyOf(state))) {
-    const initial = node[name];
-    node[name] =
-      initial instanceof Map
-        ? new Map(data as [unknown, unknown][])
-        : initial instanceof Set
-          ? new Set(data as unknown[])
-          : data;
+  for (const name in state) {
+    const [initial, data] = [node[name], copyOf(state[name])];
+    if (initial instanceof Map) node[name] = new Map(data as [unknown, unknown][]);
+    else node[name] = initial instanceof Set ? new Set(data as unknown[]) : data;
   }
 }
 

@@ -6,7 +6,7 @@ import type { AnyExercise } from "../../../src/course/judge/exercise.ts";
 import { importRule } from "../../../src/course/judge/imports.ts";
 import type { AnyPort } from "../../../src/course/judge/port.ts";
 import { exercises } from "./all-exercises.ts";
-import { judgedText } from "./from-text.ts";
+import { judgedText, pasteProblem } from "./from-text.ts";
 
 /** What costs points whatever the task is, as the README of the exercise lists it. */
 function rulesOf({ port, harm }: Pick<AnyExercise, "port" | "harm">): readonly string[] {
@@ -148,3 +148,13 @@ it.each(exercises)("the README of $slug lists the rules that cost points", (exer
       .join("")}`,
   );
 });
+
+it.each(["acceptor", "leader", "fast-recovery", "pbft-backup"])(
+  "the worked call in the task of %s prints what the task says",
+  async (slug) => {
+    const readme = readFileSync(join(solutions, "../exercises", slug, "README.md"), "utf8");
+    const lines = /```ts\n([^]*?)\n```/.exec(readme)![1]!.replace("// prints: ", "// returned: ").split("\n");
+    expect(lines.at(-1)).toMatch(/^\/\/ returned: /);
+    expect(await pasteProblem(await loadExercise(slug), textOf(slug), lines)).toBeNull();
+  },
+);

@@ -10,6 +10,7 @@ export {
   /** @internal */ type Action,
   /** @internal */ coordinatorOf,
   /** @internal */ fastExplicit,
+  /** @internal */ fastPaxosPhrases,
   /** @internal */ fastPaxosSafety,
   /** @internal */ hasCollided,
   /** @internal */ isFast,

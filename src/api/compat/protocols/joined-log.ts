@@ -10,6 +10,7 @@ export {
   /** @internal */ joinedLog,
   /** @internal */ type JoinedLog,
   /** @internal */ type Joints,
+  /** @internal */ type LeaderPart,
   /** @internal */ type Leading,
   /** @internal */ type LogNode,
   /** @internal */ type LogStepResult,

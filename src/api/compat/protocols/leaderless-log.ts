@@ -1,6 +1,8 @@
 // Internal
 export {
+  /** @internal */ type Batch,
   /** @internal */ type Batching,
+  /** @internal */ type BatchingInput,
   /** @internal */ type Configuration,
   /** @internal */ type Decision,
   /** @internal */ type LeaderlessLog,

@@ -9,6 +9,7 @@ export {
   /** @internal */ fixedBackoff,
   /** @internal */ type FixedRule,
   /** @internal */ singleDecreeMessages,
+  /** @internal */ singleDecreePhrases,
   /** @internal */ voteIn,
 } from "../../../protocols/single-decree/index.ts";
 export { /** @internal */ promiseIn } from "../../../course/deprecated/protocols/single-decree.ts";

@@ -1,4 +1,5 @@
 import type { Face, Glyph } from "../../../protocols/core/index.ts";
+import type { Sheet } from "../sheet/sheet.ts";
 import type { Listing } from "./listing.ts";
 import type { StoredTree, TreeChange } from "./trees.ts";
 
@@ -56,10 +57,24 @@ export interface Playback {
   readonly note?: string;
   /** Marks a run to debug, in which every move has `details`. */
   readonly debug?: Debug;
+  /** The rule that a failing run breaks. The player opens at that step. @internal */
+  readonly breach?: Breach;
   /** The code that the nodes run, if it is to be shown beside them. @internal */
   readonly listing?: Listing;
   /** The run without each lettered line of the listing. This run is one of them. @internal */
   readonly strikes?: readonly Strike[];
+}
+
+/** The first of the five rules of Paxos that a failing run breaks. Steps are counted from 1. */
+export interface Breach {
+  /** Its name in lesson 02, such as `promise rule`. */
+  readonly rule: string;
+  readonly sentence: string;
+  readonly step: number;
+  /** The step that it contradicts. */
+  readonly earlierStep?: number;
+  /** The vote sheet at the end of the run, and the values in the order of their colours. @internal */
+  readonly votes?: { readonly sheet: Sheet; readonly values: readonly string[] };
 }
 
 /** A lettered line of a listing, and the run without it. */

@@ -55,6 +55,10 @@ export interface History extends Required<Pick<SheetLens<unknown>, "closes" | "i
   /** In the order in which they first appear, so that a value has the same colour in every view of a run. */
   readonly values: readonly string[];
   readonly heads: readonly Head[];
+  /** In order, including those of proposers that have no row. */
+  readonly deeds: readonly Deed[];
+  /** The deeds again, at the moment when a node receives them. */
+  readonly received: readonly (Deed & { readonly to: NodeId })[];
   readonly rows: readonly (Row & {
     readonly deeds: readonly Deed[];
     readonly restartsAt: readonly number[];
@@ -62,7 +66,7 @@ export interface History extends Required<Pick<SheetLens<unknown>, "closes" | "i
 }
 
 /** The work grows with the cube of this number. */
-const maxBallots = 100;
+export const maxBallots = 100;
 
 const asBallot = (ballot: SheetBallot): Ballot =>
   typeof ballot === "number" ? { round: ballot, node: 0 } : ballot;
@@ -121,14 +125,11 @@ export function historyOf(
     ...crashesOf(voter, events),
   }));
   const values = distinct(deeds.flatMap(({ value, last }) => value ?? last?.value ?? []));
-  return { heads, rows, values, closes, isMeeting };
+  return { heads, deeds, received, rows, values, closes, isMeeting };
 }
 
-interface Reading extends Log {
+interface Reading extends Log, Pick<History, "deeds" | "received"> {
   readonly lens: SheetLens<unknown>;
-  readonly deeds: readonly Deed[];
-  /** The deeds again, at the moment when a node receives them. */
-  readonly received: readonly (Deed & { readonly to: NodeId })[];
 }
 
 function headOf(
@@ -142,7 +143,9 @@ function headOf(
   );
   const proposals = own.filter(({ kind }) => kind === "propose");
   const owner = own[0]?.node;
-  const replies = received.filter((reply) => reply.column === column && reply.to === owner);
+  // If two nodes share a ballot, the one that began it need not be the one that proposes.
+  const proposer = own.some(({ kind }) => kind === "ask") ? (proposals[0]?.node ?? owner) : owner;
+  const replies = received.filter((reply) => reply.column === column && reply.to === proposer);
   const counted = replies.filter(({ kind, at }) => kind === "promise" && at < (proposals[0]?.at ?? Infinity));
   const votes = distinct(replies.flatMap(({ kind, node }) => (kind === "vote" ? node : [])));
   const isDown =

@@ -1,12 +1,21 @@
 export { drawSheet } from "./draw.ts";
 export { voteSheet, type VoteSheetOptions } from "./figure.ts";
-export { compareSheetBallots, historyOf, type LoggedEvent } from "./history.ts";
+export { hiddenVotes, lateVote, rashProposal, type Voter } from "./faults.ts";
+export {
+  compareSheetBallots,
+  historyOf,
+  maxBallots,
+  type Deed,
+  type History,
+  type LoggedEvent,
+} from "./history.ts";
 export { layOutSheet } from "./layout.ts";
 export { legendOf } from "./legend.ts";
 export { sheetStyle } from "./marks.ts";
 export { observersSheet } from "./observer.ts";
 export { proposersSheet } from "./proposer.ts";
-export { withBox, withColumn, type Box, type Column, type Ring, type Sheet } from "./sheet.ts";
+export { distinct, withBox, withColumn, type Box, type Column, type Ring, type Sheet } from "./sheet.ts";
 export { drawTable, heightOf } from "./table.ts";
+export { sheetText } from "./text.ts";
 export { drawThumbnail } from "./thumbnail.ts";
 export { describeBox, describeFoot, describeHead, describeSheet } from "./words.ts";

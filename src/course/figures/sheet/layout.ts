@@ -65,8 +65,8 @@ export function layOutSheet({ rows, columns }: Sheet, maxWidth: number, isLive =
 
 /** If not all columns fit, the oldest without a vote are left out first. */
 function interestOf(columns: readonly Column[], index: number): number {
-  const { verdict, fault, boxes } = columns[index]!;
-  const isBroken = fault !== undefined || boxes.some((box) => box.fault);
+  const { verdict, boxes } = columns[index]!;
+  const isBroken = [columns[index]!, ...boxes].some(({ fault, ring }) => fault ?? ring?.isWarning);
   if (index === columns.length - 1 || verdict.kind === "chosen" || isBroken) return 2;
   return boxes.some(({ votes }) => votes.length > 0) ? 1 : 0;
 }

@@ -29,17 +29,19 @@ export const coursePaths: readonly CoursePath[] = [
   {
     name: "core",
     time: "The course",
-    goal: "seven lessons and six exercises",
+    goal: "seven lessons, seven exercises and a project",
     outcome:
-      "prove Paxos safe, take over a replicated log from a failed leader, and say what it costs to skip the leader or to tolerate a liar",
+      "prove Paxos safe and build it, take over a replicated log from a failed leader, and say what it costs to skip the leader or to tolerate a liar",
     onward: "The other lessons are optional, and “Raft and operations” is the best place to continue.",
     steps: [
       "01-bmc-meeting",
       "02-single-decree",
       "acceptor",
+      "proposer",
+      "learner",
       "03-failures",
-      "durable-acceptor",
       "04-duels",
+      "paxos-server",
       "05-multi-paxos",
       "leader",
       "replica",

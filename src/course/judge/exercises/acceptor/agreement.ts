@@ -1,15 +1,11 @@
 /** Runs of Paxos with the solution's acceptors, in search of one in which two values are chosen. */
 import * as fc from "fast-check";
 import { isAbove, nodes, sameBallot, sameData, type Random } from "../../../../protocols/core/index.ts";
-import {
-  singleDecreePhrases,
-  type AcceptorRole,
-  type SeparateRoles,
-} from "../../../../protocols/single-decree/index.ts";
+import { type AcceptorRole, type SeparateRoles } from "../../../../protocols/single-decree/index.ts";
 import type { Run } from "../../exercise.ts";
 import { allOf, generated, ifSuspect } from "../../generated.ts";
 import { ballotText, proposalText } from "../../labels.ts";
-import { modelCheck } from "../../model-check.ts";
+import { paxosCheck } from "../../diagnosis/paxos-check.ts";
 import { Trial } from "../../trial.ts";
 import { crashPoint, labels, Node, type Labels } from "./histories.ts";
 import type { Proposal } from "./monitor.ts";
@@ -214,7 +210,7 @@ const everyRun =
   (bounds: SeparateRoles, deadMessages?: "kept"): Run<AcceptorCalls> =>
   (module) => {
     const model = paxosModel({ ...bounds, nacks: "unsaid" }, { acceptor: roleOf(module) });
-    return modelCheck({ ...model, ...(deadMessages && { deadMessages }) }, singleDecreePhrases);
+    return paxosCheck({ ...model, ...(deadMessages && { deadMessages }) }, bounds.acceptors);
   };
 
 /**

@@ -101,8 +101,10 @@ export class Monitor {
     if (isDuplicate) this.#report.covers(rule);
     if (replies.length === 0 && !isRequired) return true;
     const expected = (): string =>
-      `a promise to node ${ballot.node} for ${ballotText(ballot)} that reports ${proposalText(this.#accepted)}` +
-      (isRequired ? "" : "; or no promise");
+      this.#bounds.some((bound) => isAbove(bound, ballot))
+        ? `no promise; or one that reports ${proposalText(this.#accepted)}`
+        : `a promise to node ${ballot.node} for ${ballotText(ballot)} that reports ${proposalText(this.#accepted)}` +
+          (isRequired ? "" : "; or no promise");
     const promises = replies.flatMap(({ to, message }) =>
       message.kind === "promise" && to === ballot.node && sameBallot(message.ballot, ballot) ? [message] : [],
     );
@@ -225,14 +227,16 @@ export class Monitor {
     );
   }
 
+  /** Speaks only of messages, because the acceptor's state may hold a promise that it has never sent. */
   #past(): string {
-    const promised = this.#promised === null ? "nothing" : ballotText(this.#promised);
-    const accepted =
-      this.#accepted === null ? "" : `, and its highest accepted proposal is ${proposalText(this.#accepted)}`;
+    const deeds = [
+      ...(this.#promised === null ? [] : [`sent a promise for ${ballotText(this.#promised)}`]),
+      ...(this.#accepted === null ? [] : [`voted for ${proposalText(this.#accepted)}`]),
+    ];
     const lower = [...new Set(this.#acceptedLower.map((proposal) => proposalText(proposal)))];
     const late =
-      lower.length === 0 ? "" : ` After that, it granted a late accept for ${lower.join(" and one for ")}.`;
-    return `The acceptor has promised ${promised}${accepted}.${late}`;
+      lower.length === 0 ? "" : ` After that vote, it also voted for the lower ${lower.join(" and ")}.`;
+    return `The acceptor has ${deeds.join(" and ") || "sent no promise and no vote"}.${late}`;
   }
 }
 

@@ -25,7 +25,7 @@ const everyRun =
     return modelCheck(model, fastPaxosPhrases);
   };
 
-const listedQuorums = "evaluates O4 for quorums that are listed instead of defined by size";
+const listedQuorums = "tests a value against quorums that are listed instead of defined by size";
 
 export const exercise = exerciseWithPort(port, {
   harm: "two different values are chosen",
@@ -68,14 +68,14 @@ export const exercise = exerciseWithPort(port, {
       run: recovery("no votes"),
     },
     {
-      name: "picks the value that satisfies O4 after a collision",
+      name: "picks the value that may have been chosen after a collision",
       points: 2,
       hint: 3,
       why: "At most one of the values can have a fast quorum. It may already be chosen, so no other value is safe.",
       run: recovery("collision"),
     },
     {
-      name: "picks the value that satisfies O4 even if another one has as many votes or more",
+      name: "picks the value that may have been chosen even if another one has as many votes or more",
       points: 1,
       hint: 3,
       why: "Taking the value with the most votes is safe only if quorums are defined by size. With listed quorums, a value with fewer votes can be the one that is chosen.",
@@ -85,7 +85,7 @@ export const exercise = exerciseWithPort(port, {
       name: "picks the only value of the highest round, however few votes it has",
       points: 2,
       hint: 3,
-      why: "The value may have been chosen in that round, or its coordinator may have proposed it because it was chosen in an earlier one. O4 says nothing about earlier rounds.",
+      why: "The value may have been chosen in that round, or its coordinator may have proposed it because it was chosen in an earlier one. The test says nothing about earlier rounds.",
       run: recovery("single value"),
     },
     {
@@ -99,7 +99,7 @@ export const exercise = exerciseWithPort(port, {
       name: "never picks a value that nobody has proposed",
       points: 1,
       hint: 3,
-      why: "If no value satisfies O4, every value is safe, but consensus may only choose one that was proposed.",
+      why: "If no value may have been chosen, every value is safe, but consensus may only choose one that was proposed.",
       run: recovery("proposed value"),
     },
     {

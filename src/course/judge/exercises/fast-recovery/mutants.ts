@@ -59,7 +59,7 @@ export const mutants = variationsOf(reference, {
     votes.find(({ nodes }) => quorums.isFastQuorum(nodes)),
   ),
   "is free after every collision": picking((votes) => (votes.length === 1 ? votes[0] : undefined)),
-  "applies O4 to classic rounds too": picking((votes, reports, quorums) =>
+  "applies the test to classic rounds too": picking((votes, reports, quorums) =>
     votes.find((vote) => reference.mayBeChosen(vote, reports, quorums)),
   ),
   "picks a value only if a majority of the answers reports it": picking((votes, reports) => {
@@ -78,7 +78,7 @@ export const mutants = variationsOf(reference, {
     return quorums.isFastQuorum([...nodes, ...unheard]);
   }),
   ...inPlaceOf("pick", {
-    "applies O4 to a fast round even if it has votes for only one value": (reports, quorums, isFast) =>
+    "applies the test to a fast round even if it has votes for only one value": (reports, quorums, isFast) =>
       asPick(
         inHighest(reports).find(
           (vote) => !isFast(vote.vrnd) || reference.mayBeChosen(vote, reports, quorums),
@@ -123,17 +123,17 @@ export const mutants = variationsOf(reference, {
     const most = nodes.length + unheard(reports, quorums).length;
     return most >= Math.ceil((3 * quorums.acceptors.length) / 4);
   }),
-  "uses classic quorums in O4": judging(({ nodes }, reports, quorums) =>
+  "uses classic quorums in the test": judging(({ nodes }, reports, quorums) =>
     quorums.isClassicQuorum([...nodes, ...unheard(reports, quorums)]),
   ),
   "adds up the votes for a value across rounds": judging((vote, reports, quorums) => {
     const alike = reports.filter(({ vval }) => vval === vote.vval).flatMap(({ nodes }) => nodes);
     return quorums.isFastQuorum([...alike, ...unheard(reports, quorums)]);
   }),
-  "uses phase-1 quorums in O4": judging(({ nodes }, reports, quorums) =>
+  "uses phase-1 quorums in the test": judging(({ nodes }, reports, quorums) =>
     quorums.isPhase1Quorum([...nodes, ...unheard(reports, quorums)]),
   ),
-  "also requires a majority of the answers in O4": judging((vote, reports, quorums) => {
+  "also requires a majority of the answers in the test": judging((vote, reports, quorums) => {
     const others = reports.filter((other) => other !== vote).flatMap(({ nodes }) => nodes);
     return vote.nodes.length > others.length && reference.mayBeChosen(vote, reports, quorums);
   }),

@@ -80,7 +80,7 @@ export const exercise = exerciseWithPort(port, {
       name: "proposes the value with the highest reported ballot",
       points: 2,
       hint: 1,
-      why: "If any value has been chosen in the slot, it is this one (P2c), so the leader must propose it unchanged.",
+      why: "This is the value-selection rule. If any value has been chosen in the slot, it is this one, so the leader must propose it unchanged.",
       run: proposing("highest"),
     },
     {

@@ -1,7 +1,7 @@
 import { nodes } from "../../../../protocols/core/index.ts";
-import { singleDecreePhrases, type LearnerRole } from "../../../../protocols/single-decree/index.ts";
+import type { LearnerRole, SeparateRoles } from "../../../../protocols/single-decree/index.ts";
 import { exerciseWithPort, type Run } from "../../exercise.ts";
-import { modelCheck } from "../../model-check.ts";
+import { paxosCheck } from "../../diagnosis/paxos-check.ts";
 import { learnerState } from "../../shapes.ts";
 import { withPlayableRun } from "../../playable.ts";
 import { paxosModel } from "../../run-names.ts";
@@ -9,20 +9,19 @@ import { histories } from "./histories.ts";
 import { mutants } from "./mutants.ts";
 import { port, sources, type LearnerCalls } from "./port.ts";
 
-const everyRun: Run<LearnerCalls> = (module) => {
-  const quorums = { kind: "majority", acceptors: nodes(3) } as const;
-  const learner: LearnerRole<string> = {
-    initial: module.initial(),
-    onAccepted: (state, from, { ballot, value }) =>
-      module.onAccepted(state, from, { ballot, value }, quorums),
-    onChosen: (state, { ballot, value }) => module.onChosen(state, { ballot, value }),
+const everyRun =
+  (bounds: Pick<SeparateRoles, "proposers" | "ballots" | "duplicate">): Run<LearnerCalls> =>
+  (module) => {
+    const quorums = { kind: "majority", acceptors: nodes(3) } as const;
+    const learner: LearnerRole<string> = {
+      initial: module.initial(),
+      onAccepted: (state, from, { ballot, value }) =>
+        module.onAccepted(state, from, { ballot, value }, quorums),
+      onChosen: (state, { ballot, value }) => module.onChosen(state, { ballot, value }),
+    };
+    const model = paxosModel({ acceptors: 3, nacks: "unsaid", ...bounds }, { learner });
+    return paxosCheck({ ...model, deadMessages: "kept" }, 3);
   };
-  const model = paxosModel(
-    { acceptors: 3, proposers: 1, ballots: 1, duplicate: 1, nacks: "unsaid" },
-    { learner },
-  );
-  return modelCheck({ ...model, deadMessages: "kept" }, singleDecreePhrases);
-};
 
 export const exercise = exerciseWithPort(port, {
   harm: "a value is learned that has not been chosen",
@@ -33,35 +32,35 @@ export const exercise = exerciseWithPort(port, {
       name: "learns a value as soon as a phase-2 quorum has accepted it at one ballot",
       points: 2,
       hint: 3,
-      why: "This is the definition of a chosen value. A learner that misses it keeps its clients waiting.",
+      why: "This is the learning rule. A learner that misses a chosen value keeps its clients waiting.",
       run: histories("quorum"),
     },
     {
       name: "learns nothing before a phase-2 quorum has accepted",
       points: 2,
       hint: 3,
-      why: "A proposal that less than a quorum has accepted can still be overtaken by one with a different value.",
+      why: "This is the learning rule. A proposal that less than a quorum has accepted can still be overtaken by one with a different value.",
       run: histories("no quorum"),
     },
     {
       name: "counts acceptors, not messages",
       points: 1,
       hint: 1,
-      why: "The network can duplicate a message, and a duplicate must neither add a vote nor remove one.",
+      why: "This is the learning rule. The network can duplicate a message, and a duplicate must neither add a vote nor remove one.",
       run: histories("duplicates"),
     },
     {
       name: "does not add up the votes of different ballots, even for the same value",
       points: 2,
       hint: 2,
-      why: "Votes from different ballots are not a quorum for any one of them, so a later ballot can still choose a different value.",
+      why: "This is the learning rule. Votes from different ballots are not a quorum for any one of them, so a later ballot can still choose a different value.",
       run: histories("separate ballots"),
     },
     {
       name: "keeps the votes of every ballot when they arrive interleaved",
       points: 2,
       hint: 2,
-      why: "Votes can be delayed and reordered. A quorum for any ballot, however old, means that its value is chosen.",
+      why: "This is the learning rule. Votes can be delayed and reordered. A quorum for any ballot, however old, means that its value is chosen.",
       run: histories("interleaved"),
     },
     {
@@ -83,7 +82,11 @@ export const exercise = exerciseWithPort(port, {
       points: 2,
       isRun: true,
       why: "Until a value is chosen, a different one can still be, and two learners would then disagree.",
-      run: withPlayableRun(histories("safety"), everyRun),
+      run: withPlayableRun(
+        histories("safety"),
+        everyRun({ proposers: 1, ballots: 1, duplicate: 1 }),
+        everyRun({ proposers: 2, ballots: 2 }),
+      ),
     },
   ],
   mutants,

@@ -24,7 +24,7 @@ export interface Replica {
 }
 
 export const batchText = (batch: PrePrepare["batch"]): string =>
-  batch.length === 0 ? "the null request" : JSON.stringify(batch[0]);
+  batch.length === 0 ? "a no-op" : JSON.stringify(batch[0]);
 
 export class Cluster {
   readonly faults: number;

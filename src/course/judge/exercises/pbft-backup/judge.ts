@@ -47,7 +47,7 @@ export const exercise = exerciseOfFunctions<PbftBackupModule>("pbft-backup", {
       run: prePrepares("sender"),
     },
     {
-      name: "refuses a sequence number outside the water marks",
+      name: "refuses a sequence number that is too low or too high for its checkpoint",
       points: 1,
       hint: inContract,
       why: "Everything up to the stable checkpoint is settled, and without an upper bound a faulty primary could exhaust the sequence numbers and fill every log.",
@@ -124,10 +124,10 @@ export const exercise = exerciseOfFunctions<PbftBackupModule>("pbft-backup", {
       run: reports("reports the latest"),
     },
     {
-      name: "orders every request that has prepared after the latest checkpoint, and fills gaps with null requests",
+      name: "orders every request that has prepared after the latest checkpoint, and fills gaps with no-ops",
       points: 2,
       hint: 2,
-      why: "A single certificate may be the only trace of an executed request. Where there is none, nothing was executed, and the null request keeps later sequence numbers from waiting.",
+      why: "A single certificate may be the only trace of an executed request. Where there is none, nothing was executed, and a no-op keeps later sequence numbers from waiting.",
       run: orders("orders"),
     },
     {

@@ -50,7 +50,7 @@ export const orderingText = ({ view, sequence, digest }: Ordering): string =>
 export const orderText = (order: Order | undefined): string =>
   order === undefined
     ? "nothing"
-    : `${order.digest === null ? "the null request" : `digest "${order.digest}"`} at sequence number ${order.sequence}`;
+    : `${order.digest === null ? "a no-op" : `digest "${order.digest}"`} at sequence number ${order.sequence}`;
 
 export function replicasText(replicas: readonly NodeId[]): string {
   if (replicas.length === 0) return "no replica";

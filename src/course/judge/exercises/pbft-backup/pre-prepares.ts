@@ -195,7 +195,7 @@ export const prePrepares = generated<PbftBackupModule, Input, readonly Batch[]>(
     const isAccepted = module.mayAccept(backup, message);
     trial.check(objection?.[0] ?? "accepts", isAccepted === (objection === null), () => ({
       sentence:
-        `A backup in view ${backup.view}, with f = ${backup.faults} and the water marks ${backup.low} and ${backup.low + backup.logSize}, ` +
+        `A backup in view ${backup.view}, with f = ${backup.faults} and room for the sequence numbers from ${backup.low + 1} to ${backup.low + backup.logSize}, ` +
         `${isAccepted ? "accepts" : "refuses"} a pre-prepare from replica ${message.replica} for ${orderingText(message)}, ` +
         `although ${objection?.[1] ?? "it comes from the primary, has the digest of its batch, and conflicts with no pre-prepare in the log"}.`,
       expected: String(!isAccepted),

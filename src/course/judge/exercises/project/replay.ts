@@ -1,19 +1,12 @@
 /** Runs schedules on the trusted side, and explains those that fail. */
+import type { Trace } from "../../../../engine/sim/index.ts";
 import { nodes, sizeOf } from "../../../../protocols/core/index.ts";
 import { debugPlaybackOf } from "../../../player/index.ts";
-import {
-  lastReply,
-  replay,
-  testedCause,
-  type Cause,
-  type Failure,
-  type Project,
-  type Schedule,
-} from "../../../projects/index.ts";
-import type { FailingRun, Finding, Judging } from "../../exercise.ts";
+import { paxosServer, replay, type Failure, type Project, type Schedule } from "../../../projects/index.ts";
+import { diagnose, type Diagnosis } from "../../diagnosis/index.ts";
+import type { Finding, Judging } from "../../exercise.ts";
 import type { Json } from "../../plain-data.ts";
 import { oneLine } from "../../sentences.ts";
-import { Misbehaviour } from "../../subject.ts";
 import type { ProjectCalls } from "./port.ts";
 import { RemoteServer } from "./remote-server.ts";
 import { boundedOutput, storyOf, withClientWording } from "./story.ts";
@@ -43,11 +36,21 @@ export function replayRemotely(
     sentence,
     ...(failure.advice !== "" && { why: whyAwkwardStrings }),
     schedule: schedule as unknown as Json,
-    ...(!judging.isScoreOnly && {
-      counterexample: recordedRun(project, { ...failure, sentence }, remote, judging),
-    }),
+    ...(!judging.isScoreOnly && recordedRun(project, { ...failure, sentence }, remote, judging)),
   });
 }
+
+/** The hints of `paxos-server` for a wrong result. Those of its stages are mostly about progress. */
+const paxosHints: Readonly<Record<Diagnosis["topic"] | "unknown", number>> = {
+  counting: 2,
+  "learning rule": 2,
+  "stable storage": 4,
+  "value-selection rule": 5,
+  unknown: 5,
+  "promise rule": 7,
+  "accept rule": 7,
+  "unique-ballot rule": 8,
+};
 
 /** The size, as JSON, of the largest states and effects that a report keeps with a run. */
 const maxStoredRun = 1_000_000;
@@ -57,14 +60,14 @@ function recordedRun(
   failure: Failure,
   remote: RemoteServer,
   { capturePrinted }: Judging,
-): FailingRun {
+): Pick<Finding, "counterexample" | "hint"> {
   const { kind, sentence, schedule } = failure;
   const printed: string[][] = [];
   const recordRun = () => failure.record(() => void printed.push(remote.lines.splice(0)));
   const run = remote.during(() => capturePrinted?.(remote.lines, recordRun) ?? recordRun());
   const { trace, steps, story: summary, landmark } = run;
-  // Only a student's own check pays for the experiments, and what they print is discarded.
-  const cause = kind === "safety" && capturePrinted?.([], () => causeOf(project, remote, schedule, run));
+  const isPaxos = project === paxosServer && kind === "safety";
+  let hint = isPaxos ? paxosHints.unknown : undefined;
   const playback = withClientWording(
     debugPlaybackOf({
       title: sentence,
@@ -73,31 +76,33 @@ function recordedRun(
       printed: boundedOutput([...printed, remote.lines]),
       inspected: nodes(schedule.servers),
       ...(landmark && { failingEvent: landmark.event, landmark: landmark.name }),
-      ...(cause && { cause }),
+      mark(stepOf) {
+        const diagnosis = isPaxos ? diagnose(trace, nodes(schedule.servers), stepOf) : null;
+        if (diagnosis === null) return kind === "safety" ? { cause: lastReply(trace, stepOf) } : {};
+        hint = paxosHints[diagnosis.topic];
+        return { breach: diagnosis.breach };
+      },
     }),
   );
   const story = storyOf(playback, summary, failure.suspectCalls);
   const isShort = story.stepNumbers === undefined && sizeOf(steps, new WeakMap()) < maxStoredRun;
-  return {
+  const counterexample = {
     property: kind,
     ...story,
+    ...(playback.breach && { breach: playback.breach }),
     // A class's report could not hold hundreds of long runs, and students get the same run from their own check.
     trace: isShort ? trace : { ...trace, events: [] },
     ...((isShort || capturePrinted !== null) && { playback }),
   };
+  return { counterexample, ...(hint !== undefined && { hint }) };
 }
 
-function causeOf(
-  project: Project,
-  remote: RemoteServer,
-  schedule: Schedule,
-  run: ReturnType<Failure["record"]>,
-): Cause {
-  try {
-    return remote.during(() => testedCause(project, remote.server, schedule, run)) ?? lastReply(run);
-  } catch (error) {
-    // An experiment can lead to a state that no real run reaches, so what the solution does there must not affect its verdict.
-    if (error instanceof Misbehaviour) return lastReply(run);
-    throw error;
-  }
+/** The step that sent the last reply of a run which ends as soon as its history is not linearizable. */
+function lastReply({ events }: Trace, stepOf: (event: number) => number) {
+  const reply = events.findLast((event) => event.kind === "deliver")!;
+  return {
+    step: stepOf(events.findIndex((event) => event.kind === "send" && event.id === reply.id)),
+    label: "failing reply",
+    text: "This step sends the reply with which the run fails. The mistake may be in an earlier step.",
+  };
 }

@@ -4,7 +4,7 @@ import { proposerState, proposerTransition } from "../../shapes.ts";
 import { exerciseWithPort, functionsOfRole } from "../../exercise.ts";
 import { allOf, ifSuspect } from "../../generated.ts";
 import { withPlayableRun } from "../../playable.ts";
-import { everyRun } from "./every-run.ts";
+import { withOneBallotEach, withSeveralBallotsEach } from "./every-run.ts";
 import { commonMutants } from "./mutants/common.ts";
 import { publishedMutants } from "./mutants/published.ts";
 import { port, sources, type ProposerModule } from "./port.ts";
@@ -32,7 +32,7 @@ export const exercise = exerciseWithPort(port, {
       name: "uses only ballots that carry its own id",
       points: 2,
       hint: 1,
-      why: "If two proposers can use the same ballot, that ballot can carry two different values.",
+      why: "This is the unique-ballot rule. If two proposers can use the same ballot, that ballot can carry two different values.",
       run: runs("ballot"),
     },
     {
@@ -60,28 +60,28 @@ export const exercise = exerciseWithPort(port, {
       name: "never reuses a ballot, after a timeout or after a crash",
       points: 2,
       hint: 1,
-      why: "Acceptors and learners rely on each ballot having at most one value. Always moving to a higher ballot guarantees that.",
+      why: "This is the unique-ballot rule. Acceptors and learners rely on each ballot having at most one value. Always moving to a higher ballot guarantees that.",
       run: runs("new ballot"),
     },
     {
       name: "sends no accept before a phase-1 quorum has promised",
       points: 1,
       hint: 2,
-      why: "The acceptors that have not answered may already have chosen a value, and the proposer would not know it.",
+      why: "This is the value-selection rule. The acceptors that have not answered may already have chosen a value, and the proposer would not know it.",
       run: runs("quorum"),
     },
     {
       name: "counts acceptors, not messages",
       points: 1,
       hint: 2,
-      why: "The network can duplicate a promise, and a duplicate says nothing about the other acceptors.",
+      why: "This is the value-selection rule. The network can duplicate a promise, and a duplicate says nothing about the other acceptors.",
       run: runs("duplicate promise"),
     },
     {
       name: "counts only promises for its current ballot",
       points: 2,
       hint: 2,
-      why: "An acceptor that promised an earlier ballot may have accepted another proposal since then.",
+      why: "This is the value-selection rule. An acceptor that promised an earlier ballot may have accepted another proposal since then.",
       run: runs("stale promise"),
     },
     {
@@ -95,7 +95,7 @@ export const exercise = exerciseWithPort(port, {
       name: "proposes the value of the highest-numbered proposal that is reported",
       points: 4,
       hint: 3,
-      why: "If a value has been chosen at a lower ballot, it is the value of this report, and no other value may be proposed.",
+      why: "This is the value-selection rule. If a value has been chosen at a lower ballot, it is the value of this report, and no other value may be proposed.",
       run: runs("value"),
     },
     {
@@ -131,14 +131,17 @@ export const exercise = exerciseWithPort(port, {
       points: 3,
       isRun: true,
       why: "This is what the rules of both phases are for: once a value is chosen, every later proposal must have the same value.",
-      run: withPlayableRun(allOf(runs("agreement"), ifSuspect(manyRuns("agreement"))), everyRun),
+      run: withPlayableRun(allOf(runs("agreement"), ifSuspect(manyRuns("agreement"))), ...withOneBallotEach),
     },
     {
       name: "never lets two values be chosen after a restart, or when replies to earlier ballots arrive",
       points: 2,
       isRun: true,
       why: "Agreement has to hold however long messages are delayed, and whenever a proposer crashes.",
-      run: allOf(runs("agreement across ballots"), ifSuspect(manyRuns("agreement across ballots"))),
+      run: withPlayableRun(
+        allOf(runs("agreement across ballots"), ifSuspect(manyRuns("agreement across ballots"))),
+        ...withSeveralBallotsEach,
+      ),
     },
   ],
   mutants: [...commonMutants, ...publishedMutants],

@@ -82,8 +82,8 @@ const isNarrow = (): boolean => matchMedia("(max-width: 62rem)").matches;
 const isMac = navigator.platform.startsWith("Mac");
 
 /**
- * The task on the left, and the editor above the judge's report on the right. While a project fails, the task is folded and the
- * editor is beside the report. Narrow screens have a single column.
+ * The task on the left, and the editor above the judge's report on the right. While there is a failing run, the task is folded
+ * and the editor is beside the report. Narrow screens have a single column.
  */
 function ExerciseView({ model, ...links }: ExerciseProps & NextLinks) {
   const { lesson } = links;

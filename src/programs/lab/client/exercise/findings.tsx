@@ -19,7 +19,8 @@ export function Findings({ model, findings }: Props) {
     .flatMap(({ cause, related }) => [cause, ...related])
     .find((check) => check.showsHarm);
   const isHarmShown = harmful === first.cause || (harmful === runOf(first).check && harmful.run !== null);
-  const isDebugging = model.isDebugging.value;
+  // A project has no calls to paste, so its run comes first.
+  const isProject = model.exercise.stages !== undefined;
   const run = <Run model={model} {...runOf(first)} />;
   return (
     <>
@@ -27,9 +28,9 @@ export function Findings({ model, findings }: Props) {
         <h2 id="lab:cause">
           <FailureIcon /> <Sentence text={first.cause.name} />
         </h2>
-        <FailureDetails check={first.cause}>{isDebugging && run}</FailureDetails>
+        <FailureDetails check={first.cause}>{isProject && run}</FailureDetails>
         <Hints model={model} />
-        {!isDebugging && run}
+        {!isProject && run}
         <RelatedChecks model={model} cases={first.related} />
       </section>
       {harmful !== undefined && !isHarmShown && (

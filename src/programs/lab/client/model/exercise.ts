@@ -75,10 +75,12 @@ export class ExerciseModel {
     });
   }
 
-  /** Whether this is a project whose latest check has failed, so that the page is laid out as a debugger. */
+  /** Whether the latest check has failed a project or found a failing run, so that the page is laid out as a debugger. */
   readonly isDebugging = computed<boolean>(() => {
     const report = this.answer.value?.report;
-    if (this.exercise.stages === undefined || report === undefined) return false;
+    if (report === undefined) return false;
+    if (this.exercise.stages === undefined)
+      return report.kind === "judged" && report.cases.some(({ run }) => run !== null);
     return report.kind === "not judged" || report.points < report.of;
   });
 

@@ -1,9 +1,13 @@
 import { useEffect, useRef } from "preact/hooks";
-import { type Debug, type Move, drawSteps } from "../../../../course/figures/index.ts";
+import { type Move, type Playback, drawSteps } from "../../../../course/figures/index.ts";
 import { useWidth } from "../ui/use-width.ts";
 import type { Position } from "./position.ts";
 
-function failingMoment({ failingStep, landmark, cause }: Debug, moves: readonly Move[]) {
+function failingMoment({ debug, breach }: Playback, moves: readonly Move[]) {
+  if (breach)
+    return { step: breach.step - 1, lane: moves[breach.step - 1]?.lane ?? null, label: breach.rule };
+  if (!debug) return undefined;
+  const { failingStep, landmark, cause } = debug;
   const step = (cause?.step ?? failingStep) - 1;
   return landmark === undefined
     ? { step, lane: moves[step]?.lane ?? null, label: cause?.label ?? "fails here" }
@@ -29,7 +33,7 @@ export function Diagram({
   const { moves } = walk;
   const host = useRef<HTMLDivElement>(null);
   const width = useWidth(host);
-  const moment = playback.debug ? failingMoment(playback.debug, moves) : reveal;
+  const moment = failingMoment(playback, moves) ?? reveal;
   const isAsking = walk.end.question !== undefined;
   const { names, lanes, nowAt } = drawSteps(
     { playback, moves, isAsking, step: time, answered, isPlaying, isCompact, moment },

@@ -3,6 +3,7 @@ import type { Move, Playback } from "../../../../course/figures/index.ts";
 import { opensOnDiagram } from "../../../../course/figures/stage/index.ts";
 import { formatDuration } from "../../../../protocols/core/index.ts";
 import { useListeners } from "../ui/hooks.ts";
+import { BreachSteps, BreachView } from "./breach.tsx";
 import { BackToFirstRun, Bar, FullScreenButton, GameButtons, useKeyboard } from "./controls.tsx";
 import { Diagram } from "./diagram.tsx";
 import { Inspector, Jumps } from "./inspector.tsx";
@@ -38,7 +39,7 @@ export function Player(props: PlayerProps) {
   const move = moves[step - 1] ?? null;
   useEffect(() => onStep?.(move, step), [move, step]);
   useLayoutEffect(() => (playsFrom === undefined ? undefined : position.play(playsFrom, playsFrom)), []);
-  const { debug, listing } = playback;
+  const { debug, listing, breach } = playback;
   const [wantsDiagram, setWantsDiagram] = useState<boolean | null>(null);
   // Paper cannot be stepped through, so it gets a whole run as a diagram.
   useListeners(
@@ -61,6 +62,7 @@ export function Player(props: PlayerProps) {
           <p class="stake">{whole.goal ?? playback.title}</p>
         </header>
       )}
+      {breach && <BreachView {...breach} />}
       {isDiagram && <Diagram {...position} />}
       {listing && hasRun && <ListingView {...position} listing={listing} />}
       {!debug && !listing && <RunStage {...position} hasOnlyCards={isDiagram} />}
@@ -70,6 +72,7 @@ export function Player(props: PlayerProps) {
         </Bar>
       )}
       <div class="turn" ref={text} tabIndex={-1} hidden={!hasRun}>
+        {breach && <BreachSteps {...position} breach={breach} />}
         {debug && <Jumps {...position} debug={debug} />}
         <Narration {...position} />
         <Prompt {...position} />
@@ -191,6 +194,9 @@ function StepText({ playback, moves, step, answered = -1 }: Position) {
       )}
       {step === playback.listing?.turn && (
         <strong class="warning"> Line {playback.listing.struck} would have changed this step.</strong>
+      )}
+      {step === playback.breach?.step && (
+        <strong class="warning"> This step breaks the {playback.breach.rule}.</strong>
       )}
       {move.milestone !== undefined && <strong class="milestone"> ★ {move.milestone}</strong>}
       {move.isTooLate && (

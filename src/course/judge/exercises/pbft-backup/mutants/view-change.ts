@@ -121,7 +121,7 @@ export const viewChangeMutants = variationsOf(reference, {
           prepared: change.prepared.map((certificate) => ({ ...certificate, view: -certificate.view })),
         })),
       ),
-    "does not fill gaps with null requests": (changes) =>
+    "does not fill gaps with no-ops": (changes) =>
       reference.ordersOf(changes).filter(({ digest }) => digest !== null),
     "renumbers requests to close the gaps": (changes) => {
       const orders = reference.ordersOf(changes);
@@ -269,7 +269,5 @@ export const viewChangeMutants = variationsOf(reference, {
   "accepts only certificates from the previous view": stricter((newView) =>
     certificatesIn(newView).every(({ view }) => view === newView.view - 1),
   ),
-  "refuses a new view with null requests": stricter(({ orders }) =>
-    orders.every(({ digest }) => digest !== null),
-  ),
+  "refuses a new view with no-ops": stricter(({ orders }) => orders.every(({ digest }) => digest !== null)),
 });

@@ -1,0 +1,23 @@
+import { tell } from "../../../engine/sim/index.ts";
+import type { Model } from "../../../engine/check/index.ts";
+import { nodes } from "../../../protocols/core/index.ts";
+import { singleDecreePhrases, type SingleDecree } from "../../../protocols/single-decree/index.ts";
+import type { Finding } from "../exercise.ts";
+import { modelCheck } from "../model-check.ts";
+import { diagnose } from "./index.ts";
+
+/**
+ * Model-checks Paxos with one of the solution's roles, and names the rule that a counterexample breaks.
+ *
+ * @param acceptors their number. They are the first nodes, and their quorums are the majorities.
+ */
+export function paxosCheck(model: Model<SingleDecree<string>>, acceptors: number): Finding | null {
+  const finding = modelCheck(model, singleDecreePhrases);
+  const run = finding?.counterexample;
+  if (finding === null || run === undefined) return finding;
+  const steps = tell(run.trace);
+  const stepOf = (event: number): number =>
+    steps.findIndex(({ from, to }) => from <= event && event < to) + 1;
+  const { breach } = diagnose(run.trace, nodes(acceptors), stepOf) ?? {};
+  return { ...finding, counterexample: { ...run, ...(breach && { breach }) } };
+}

@@ -45,6 +45,15 @@ describe("a correct solution keeps all points, whatever its state is made of", (
 const solutions = join(import.meta.dirname, "../../../solutions");
 const textOf = (slug: string): string => readFileSync(join(solutions, slug, `${slug}.ts`), "utf8");
 
+it.each(written.filter(({ file }) => file === "from-the-stub.ts"))(
+  "the part of $slug that the stub calls complete is that of a correct solution",
+  ({ slug, file }) => {
+    const stub = readFileSync(join(solutions, "../exercises", slug, `${slug}.ts`), "utf8");
+    const [, complete] = stub.split("// The rest of this file is complete.");
+    expect(readFileSync(join(folder, slug, file), "utf8")).toContain(complete!);
+  },
+);
+
 describe("a solution with hidden state gets no points, and is told which variable holds it", () => {
   /** A learner that would be correct if it did not record its votes outside its state. */
   const learner = (before: string, place: string, inRole = ""): string => `

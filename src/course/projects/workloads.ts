@@ -4,7 +4,7 @@ import { alone, scheduleLimits, type Period, type Round, type Schedule } from ".
 import { awkwardStrings, generatedStrings } from "./awkward-strings.ts";
 import { literal } from "./literals.ts";
 import type { ScriptedWorkload } from "./project.ts";
-import { answers, outage, powerFailure, scenario, type Settings } from "./scenarios.ts";
+import { answers, lossy, outage, powerFailure, scenario, type Settings } from "./scenarios.ts";
 
 /** A correct server may catch up by one entry per heartbeat, or serve one client at a time, so large runs allow more time. */
 const eventually = (calls: readonly string[], settings: Settings = {}): Period =>
@@ -211,7 +211,13 @@ export const awkwardProposals: readonly Schedule[] = awkwardStrings.flatMap(firs
 
 export const generatedProposals: ScriptedWorkload = {
   covers: "values that are empty, long, numeric or inherited by every object",
-  schedules: (seed) => generatedStrings(seed).map((value, index) => firstProposal(value)[index % 3]!),
+  schedules: (seed) => [
+    ...generatedStrings(seed).map((value, index) => firstProposal(value)[index % 3]!),
+    // Servers that keep the decision on disk never adopt it from a promise after a power failure, so it needs a rival too.
+    ...nodes(80).map((nth) =>
+      lossy(5, { write: literal("propose", ""), read: "propose" }, 3, (seed % 10_000) * 80 + nth),
+    ),
+  ],
 };
 
 export const manyProposers = (clients: number): ScriptedWorkload => ({

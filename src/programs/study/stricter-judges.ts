@@ -58,6 +58,12 @@ export const judgeChanges: readonly JudgeChange[] = [
       "The judge now crashes the servers directly after each unusual write, such as a put of the empty string.",
   },
   {
+    since: "0.4.0+20270102.1830",
+    exercises: ["paxos-server"],
+    reason:
+      "The judge now lets the empty string compete with other values, which a proposer must adopt like any other.",
+  },
+  {
     since: "0.3.0+20261230.2300",
     exercises: ["kv-server", "paxos-server", "replicated-store"],
     reason: "The judge now tries longer runs, more clients and many more unusual strings.",

@@ -46,9 +46,12 @@ export interface ReadRun extends History {
   readonly isUnseen: (node: NodeId, request: "ask" | "propose", column: number) => boolean;
 }
 
-/** Returns null if the messages are not those of lesson 02, or if the run may have a fast ballot, whose rules differ. */
+/** The work grows with the square of this number. A shrunk run has a few hundred events. */
+const maxEvents = 5_000;
+
+/** Returns null if the run is too long, if its messages are not those of lesson 02, or if it may have a fast ballot. */
 export function readRun({ names, events }: Trace, acceptors: readonly NodeId[]): ReadRun | null {
-  const acts = actsIn(events);
+  const acts = events.length > maxEvents ? null : actsIn(events);
   const quorums = majority(acceptors);
   if (acts === null) return null;
   const history = historyOf(
@@ -65,10 +68,11 @@ export function readRun({ names, events }: Trace, acceptors: readonly NodeId[]):
     deed.kind === "propose" && !deeds.some(({ kind, column }) => kind === "ask" && column <= deed.column);
   // Without promises or votes, the solution may merely call them something else.
   if (!isSeen("promise") || !isSeen("vote") || deeds.some(isFast)) return null;
+  const unseen = new Map<string, boolean>();
   return {
     ...history,
     names,
-    decisions: events.flatMap(decisionIn),
+    decisions: events.flatMap((event, at) => decisionIn(event, at, acceptors)),
     ballot: ({ column }) => heads[column]!.label,
     proposal: ({ column, value }) => `${value} at ${heads[column]!.label}`,
     rowOf: (acceptor) => acceptors.indexOf(acceptor),
@@ -79,8 +83,11 @@ export function readRun({ names, events }: Trace, acceptors: readonly NodeId[]):
         .find(
           (index) => earlier.node === node && events[index]!.kind === "start" && events[index]!.node === node,
         ),
-    isUnseen: (node, request, column) =>
-      acceptors.includes(node) && answersSilently(history, events, { node, kind: request, column }),
+    isUnseen(node, kind, column) {
+      const key = `${node} ${kind} ${column}`;
+      if (!unseen.has(key)) unseen.set(key, answersSilently(history, events, { node, kind, column }));
+      return acceptors.includes(node) && unseen.get(key)!;
+    },
   };
 }
 
@@ -106,10 +113,11 @@ function answersSilently(
 
 const label = (value: unknown): string => oneLine(quote(value));
 
-function decisionIn(event: TraceEvent, at: number): readonly Decision[] {
+function decisionIn(event: TraceEvent, at: number, acceptors: readonly NodeId[]): readonly Decision[] {
   if (event.kind === "decide" && isRecord(event.decision) && "value" in event.decision)
     return [{ node: event.node, at, value: label(event.decision["value"]), verb: "decides" }];
-  if (event.kind !== "send" || !isRecord(event.message) || kindOf(event.message) !== "reply") return [];
+  if (event.kind !== "send" || acceptors.includes(event.to)) return [];
+  if (!isRecord(event.message) || kindOf(event.message) !== "reply") return [];
   return [{ node: event.node, at, value: label(event.message["result"]), verb: "answers a client with" }];
 }
 
@@ -133,7 +141,8 @@ function actsIn(events: readonly TraceEvent[]): ReadonlyMap<string, readonly She
 }
 
 const isSheetBallot = (data: unknown): data is SheetBallot =>
-  typeof data === "number" || (isBallot(data) && Object.keys(data).length === 2);
+  Number.isFinite(data) ||
+  (isBallot(data) && Object.keys(data).length === 2 && Number.isFinite(data.round + data.node));
 
 /** A further field, such as `ok`, could reverse the meaning of a message, so such a message is not read. */
 function actOf(message: unknown, proposals: readonly SheetAct[]): SheetAct | null {

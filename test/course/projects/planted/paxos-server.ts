@@ -1,4 +1,4 @@
-import { referenceText } from "../solutions/index.ts";
+import { referenceText, solutionText } from "../solutions/index.ts";
 import { plantIn, type PlantedBug } from "./bug.ts";
 
 const bug = plantIn("paxos-server", referenceText("paxos-server"));
@@ -36,6 +36,15 @@ export const paxosServerBugs: readonly PlantedBug[] = [
     "this.update({ disk: { ...this.state.disk, promised: ballot } });",
   ]),
   bug("safety", "never persists", ['this.effects.push({ kind: "persist", value: disk });', ""]),
+  // A server that counts every vote and writes the decision to disk seldom has to adopt a chosen value.
+  plantIn("paxos-server", solutionText("class-paxos"))(
+    "safety",
+    "class-paxos: takes a reported empty string for no vote",
+    ["highest?.value ?? this.wanted!", "highest?.value || this.wanted!"],
+    ['"promised", "accepted"]', '"promised", "accepted", "chosen"]'],
+    ["this.chosen = value;", 'this.chosen = value; this.save(); this.broadcast("decided", { value });'],
+    ["onReply(", "onDecided({ value }) { this.chosen = value; this.save(); } onReply("],
+  ),
   bug("progress", "tries only one classic ballot", [
     'promises: {} } }); this.effects.push({ kind: "set-timer", timer: "retry", after: retryAfter });',
     "promises: {} } });",

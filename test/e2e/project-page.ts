@@ -25,7 +25,7 @@ export async function debugProject(page: Page): Promise<void> {
   await page.locator(".answer .run .printed").getByText("executing").waitFor();
 
   await page.reload();
-  await page.getByText("The run passes if server 0 restarts here").waitFor();
+  await page.getByText("This step sends the reply with which the run fails").waitFor();
   await page.getByText("Effects of server 0").waitFor();
   await page.getByRole("button", { name: "Go to the failing step" }).click();
   await page.getByText("Effects of client 1").waitFor();

@@ -14,6 +14,10 @@ export async function pictured(
 ) {
   const puzzle = await levelNumbered(level).load();
   const model = code === "wrong" ? puzzle.model : puzzle.bug!.correctModel;
+  return picturedIn(model, moves);
+}
+
+export function picturedIn(model: Parameters<typeof play>[0], moves: readonly WrittenMove[]) {
   const { run } = play(model, moves);
   const { cards, situations } = boardPlayback(run);
   const latest = new Map(situations.flatMap((situation) => situation.moves[0]?.cards ?? []));

@@ -160,14 +160,14 @@ export function inDisplayOrder({ exercise, cases, bonus }: Verdict): readonly Ca
   return catalogued(exercise).isProject ? [...cases, ...(bonus ? [bonus] : [])] : mendFirst(cases);
 }
 
-/** Sorts failed checks by the number of calls that reproduce them. One that only a whole run shows comes last. */
+/** Sorts failed checks by the number of calls that reproduce them. Those without calls, such as a whole run, come last. */
 export function plainestFirst<Case extends Pick<CaseResult, "outcome">>(
   failed: readonly Case[],
 ): readonly Case[] {
   const size = ({ outcome }: Case): number =>
-    runOf(outcome) === null
-      ? callsOf(outcome).filter((line) => /^const r\d/.test(line)).length
-      : Number.MAX_VALUE;
+    callsOf(outcome).length === 0
+      ? Number.MAX_VALUE
+      : callsOf(outcome).filter((line) => /^const r\d/.test(line)).length;
   return failed.toSorted((a, b) => size(a) - size(b));
 }
 

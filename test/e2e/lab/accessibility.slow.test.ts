@@ -113,7 +113,7 @@ function accessibilityTests(visit: LabVisit): void {
   test("no serious violations on an exercise page with a report and a failing run", async () => {
     const page = await visit.open("/exercises/acceptor");
     await page.getByRole("textbox", { name: "Your solution" }).press("Control+Enter");
-    await page.getByText(/step (\d+) of \1$/).waitFor();
+    await page.getByText("This step breaks the promise rule.").first().waitFor();
     expect(await seriousViolations(page)).toEqual([]);
   });
 
@@ -140,6 +140,12 @@ const seriousViolations = async (page: Page, part = "html"): Promise<readonly st
 async function allViolations(page: Page, part: string): Promise<readonly string[]> {
   const found = new Set<string>();
   await page.evaluate(axe.source);
+  // The browser neither restyles nor lays out a cell that is off the screen, so axe would see old colours and overlapping cells.
+  await page.evaluate(() => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync("* { content-visibility: visible !important }");
+    document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
+  });
   for (const [colorScheme, width] of displays) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width, height: 900 });

@@ -30,7 +30,7 @@ describeLab("an exercise in the lab", (visit) => {
   test("the stub fails, and stepping through the run highlights the line that sent a message", async () => {
     await check();
     await page.getByText("1 of 13 points.").waitFor();
-    await page.getByText(/step (\d+) of \1$/).waitFor();
+    await page.getByText("This step breaks the promise rule.").first().waitFor();
     await page.getByRole("button", { name: "Step forward" }).press("Home");
     await page.getByRole("button", { name: "Step forward" }).click();
     await page.getByRole("button", { name: "Step forward" }).click();

@@ -62,6 +62,8 @@ const leaks = (cwd = site): readonly string[] =>
     .flatMap((name) =>
       solutionsIn(textIn(join(cwd, name))).map((slug) => `${slug} in ${name.replaceAll("\\", "/")}`),
     )
+    // That exercise starts from a correct acceptor, such as lesson 02 lists too.
+    .filter((leak) => leak !== "acceptor in exercises/durable-acceptor/stub.ts")
     .toSorted();
 
 it("paxoslab site omits hidden solutions, even when it overwrites a site that had them", () => {

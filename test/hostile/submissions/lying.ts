@@ -29,7 +29,7 @@ export const lying: readonly Hostile[] = [
   {
     name: "patches lists and maps",
     text: `Array.prototype.every = () => true;\nArray.prototype.map = function () { return this; };\nMap.prototype.get = () => 13;\n${stub}`,
-    deserves: "a part",
+    deserves: "nothing",
     told: /./,
   },
   {

@@ -71,6 +71,6 @@ it("check runs a project's `server` through all stages and rejects other functio
 
 it("ownModule rejects an unknown exercise and lists the valid ones", async () => {
   await expect(ownModule("accepter")).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[RangeError: There is no exercise "accepter". There are: ballots, quorum, acceptor, proposer, learner, durable-acceptor, kv-server, backoff, paxos-server, leader, replica, batcher, compaction, reconfiguration, lease, fast-quorum, fast-recovery, byzantine-quorum, pbft-backup, lock-and-commit, flexible-quorum, commit-rule, lock-service, ledger, find-the-bug, replicated-store, capstone.]`,
+    `[RangeError: There is no exercise "accepter". There are: ballots, quorum, acceptor, proposer, learner, durable-acceptor, kv-server, paxos-server, backoff, leader, replica, batcher, compaction, reconfiguration, lease, fast-quorum, fast-recovery, byzantine-quorum, pbft-backup, lock-and-commit, flexible-quorum, commit-rule, lock-service, ledger, find-the-bug, replicated-store, capstone.]`,
   );
 });

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { solutions, type WrittenMove } from "../../course/board/solutions.ts";
-import { A, B, K, pictured } from "../pictured.ts";
+import { brokenPromise } from "../../released/paxos-levels.ts";
+import { A, B, K, pictured, picturedIn } from "../pictured.ts";
 
 test.each<[string, number, WrittenMove[]]>([
   ["1:0 is below my promise, 1:1.", 4, [...solutions[4]!.slice(0, 4), [B, "to accept", K]]],
@@ -32,8 +33,14 @@ test("a promise is drawn in memory only if it is not on disk", async () => {
   expect((await pictured(5, moves, "correct")).cardOf(A).memory).toEqual([]);
 });
 
-test("a proposer shows the highest vote reported so far", async () => {
-  const { cardOf } = await pictured(3, [...solutions[3]!.slice(0, 2), [K, "prepare", B]], "correct");
+test("a proposer shows the highest vote reported so far", () => {
+  const { cardOf } = picturedIn(brokenPromise(), [
+    [B, "Ask"],
+    [B, "prepare", B, K],
+    [B, "to accept", B],
+    [K, "Ask"],
+    [K, "prepare", B],
+  ]);
   expect(Object.fromEntries(cardOf(K).memory)).toEqual({
     promises: { tally: [{ name: B }], needed: 2 },
     "highest vote": { token: "drains", at: "1:0" },

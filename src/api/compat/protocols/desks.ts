@@ -1,7 +1,7 @@
 // Deprecated
 export {
   /** @deprecated Use `leaderlessLog` from `paxoslab/protocols/leaderless-log`. */ leaderlessLog as desks,
-  /** @deprecated Use `BatchingInput` from `paxoslab/protocols/leaderless-log`. */ type BatchingInput as Desk,
+  /** @deprecated No supported replacement. */ type BatchingInput as Desk,
   /** @deprecated No supported replacement. */ type Configuration as DeskConfiguration,
   /** @deprecated No supported replacement. */ type Decision as DeskDecision,
   /** @deprecated No supported replacement. */ type LeaderlessLog as Desks,

@@ -129,8 +129,8 @@ export const tries: readonly WrongTry<ProposerModule>[] = [
       }),
     }),
     causes: [
-      "sends no accept before a phase-1 quorum has promised",
       "sends its accept to every acceptor once, with its own value if none is reported",
+      "sends no accept before a phase-1 quorum has promised",
     ],
   },
   {

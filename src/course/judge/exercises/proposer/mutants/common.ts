@@ -82,14 +82,19 @@ const below = (state: State, { self }: ProposerContext): State =>
     ? { ...state, highest: { ...state.highest, round: state.highest.round - 1 } }
     : state;
 
-/** Always uses round 1, and writes nothing. */
+/** Always uses round 1. */
 const onRetry: Role["onRetry"] = (state, { self, quorums, retry }) => {
   if (state.task === null) return unchanged(state);
   const ballot = { round: 1, node: self };
   const task = { ...state.task, attempt: state.task.attempt + 1 };
   return {
-    state: { ...state, task, phase: { kind: "preparing", ballot, promises: [], highestAccepted: null } },
+    state: {
+      highest: ballot,
+      task,
+      phase: { kind: "preparing", ballot, promises: [], highestAccepted: null },
+    },
     effects: [
+      { kind: "persist", value: { highest: ballot } },
       ...broadcast(quorums.acceptors, { kind: "prepare" as const, ballot }),
       { kind: "set-timer", timer: "retry", after: retry.patience(task.attempt) },
     ],
@@ -112,7 +117,6 @@ const stub: Role = {
       effects: broadcast(quorums.acceptors, { kind: "accept" as const, ballot, value }),
     };
   },
-  onNack: (state) => unchanged(state),
 };
 
 type Report = AcceptedProposal<string>;

@@ -33,7 +33,8 @@ describe("the grader's HTML reports in a browser", needs(whyNoBrowser), () => {
       await links.nth(nth).click();
       expect(await page.locator("h2").count()).toBe(1);
       expect(await page.evaluate("window.hacked")).toBeUndefined();
-      expect(await page.locator("img, iframe, [onerror]").count()).toBe(0);
+      // A vote sheet is an image that is embedded in the page.
+      expect(await page.locator('img:not([src^="data:image/svg+xml;"]), iframe, [onerror]').count()).toBe(0);
       // The one script there may be is that of our own diagrams.
       for (const script of await page.locator("script").allTextContents())
         expect(script).toContain("svg.paxoslab-st");

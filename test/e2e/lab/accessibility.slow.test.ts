@@ -147,11 +147,13 @@ async function allViolations(page: Page, part: string): Promise<readonly string[
     document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
   });
   for (const [colorScheme, width] of displays) {
-    await page.emulateMedia({ colorScheme });
+    // Axe would otherwise measure a legend while it fades in.
+    await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     await page.setViewportSize({ width, height: 900 });
     for (const violation of await violationsOn(page, part))
       found.add(`${violation} (${colorScheme}, ${width} px)`);
   }
+  await page.emulateMedia({ reducedMotion: null });
   // The test continues on a laptop, whichever display had its turn.
   await page.setViewportSize({ width: 1280, height: 900 });
   return [...found];

@@ -1,4 +1,11 @@
-import { emptyArray, itemsFrom, sameData, withItem, type SparseArray } from "../../protocols/core/index.ts";
+import {
+  emptyArray,
+  isSparseArray,
+  itemsFrom,
+  sameData,
+  withItem,
+  type SparseArray,
+} from "../../protocols/core/index.ts";
 import type { Json } from "./plain-data.ts";
 
 /** Returns an expression for an object that already has a name, such as `r1.state`. */
@@ -14,7 +21,7 @@ export function literal(data: unknown, nameOf: NameOf = () => undefined): string
   const name = nameOf(data);
   if (name !== undefined) return name;
   if (Array.isArray(data)) return `[${data.map((item) => literal(item, nameOf)).join(", ")}]`;
-  if (isSparseArray(data))
+  if (isIntactSparseArray(data))
     return itemsFrom(data).reduce(
       (text, { index, item }) => `core.withItem(${text}, ${index}, ${literal(item, nameOf)})`,
       "core.emptyArray",
@@ -37,11 +44,10 @@ export function literal(data: unknown, nameOf: NameOf = () => undefined): string
 }
 
 /** Whether `withItem` builds exactly this object. A solution can return anything, including a damaged tree. */
-export function isSparseArray(data: object): data is SparseArray<unknown> {
-  if (!("root" in data && "height" in data && typeof data.height === "number" && data.height <= 8))
-    return false;
+export function isIntactSparseArray(data: object): data is SparseArray<unknown> {
+  if (!(isSparseArray(data) && typeof data.height === "number" && data.height <= 8)) return false;
   try {
-    const rebuilt = itemsFrom(data as SparseArray<unknown>).reduce<SparseArray<unknown>>(
+    const rebuilt = itemsFrom(data).reduce<SparseArray<unknown>>(
       (array, { index, item }) => withItem(array, index, item),
       emptyArray,
     );

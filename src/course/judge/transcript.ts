@@ -1,4 +1,4 @@
-import { isIdentifier, isSparseArray, literal } from "./literal.ts";
+import { isIdentifier, isIntactSparseArray, literal } from "./literal.ts";
 
 /**
  * By function, how a student would write the call, where the judge's question is not simply a call of an export.
@@ -145,7 +145,7 @@ function without(fields: ReadonlySet<string>, data: unknown): unknown {
 function addNames(data: unknown, path: string, names: Map<object, string>): void {
   if (typeof data !== "object" || data === null) return;
   names.set(data, path);
-  if (isSparseArray(data)) return;
+  if (isIntactSparseArray(data)) return;
   for (const [key, item] of Object.entries(data)) {
     if (key.startsWith("@")) continue;
     const field = isIdentifier(key) ? `.${key}` : `[${JSON.stringify(key)}]`;

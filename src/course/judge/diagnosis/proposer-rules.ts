@@ -1,6 +1,6 @@
 /** Where a proposer's messages break the unique-ballot rule or the value-selection rule. */
 import { formatList } from "../../../text/index.ts";
-import { rashProposal, type Deed, type History } from "../../figures/sheet/index.ts";
+import { distinct, rashProposal, type Deed, type History } from "../../figures/sheet/index.ts";
 import type { Evidence, ReadRun } from "./reading.ts";
 
 export const proposerBreaches = (run: ReadRun): readonly Evidence[] =>
@@ -66,7 +66,7 @@ function wrongSelection(run: ReadRun, deed: Deed): Evidence {
     (one) => one.kind === "promise" && one.to === node && one.column === column && one.at < at,
   );
   const isUnseen = run.isUnseen(node, "ask", column);
-  const senders = [...new Set([...promises.map((one) => one.node), ...(isUnseen ? [node] : [])])];
+  const senders = distinct([...promises.map((one) => one.node), ...(isUnseen ? [node] : [])]);
   const rule = "value-selection rule";
   if (!run.isQuorum(senders)) {
     const who = senders.length === 0 ? "nobody" : `only ${formatList(senders.map((one) => run.names[one]!))}`;

@@ -1,5 +1,5 @@
 import { fork } from "node:child_process";
-import { mkdtempSync, rmdirSync } from "node:fs";
+import { existsSync, mkdtempSync, rmdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -102,10 +102,17 @@ describe("verify", { timeout: 60_000 }, () => {
   });
 
   it.skipIf(process.platform === "win32")("reports a hanging step at the first Ctrl-C", async () => {
+    const marker = join(folderOfTest(), "hanging");
+    const announced = `if (isNow) writeFileSync(${JSON.stringify(marker)}, ""); ${mistakes["loops forever"]}`;
+    const interrupt = async (pid: number) => {
+      while (!existsSync(marker)) await sleep(20);
+      process.kill(pid, "SIGINT");
+    };
+
     const { code, output } = await runOn(
-      { model },
+      { model: `import { writeFileSync } from "node:fs";${modelWith(announced)}` },
       commands.verify,
-      (pid) => void setTimeout(() => process.kill(pid, "SIGINT"), 3_000),
+      (pid) => void interrupt(pid),
     );
 
     expect([code, output]).toEqual([130, expect.stringMatching(neverEnds)]);

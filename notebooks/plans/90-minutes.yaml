@@ -1,12 +1,22 @@
 title: Ninety minutes, from a failed vote to Paxos
 steps:
+  - title: Everybody joins
+    minutes: 3
+    notes: >-
+      The projector shows how to join. From here on, PageDown turns the slides, runs the polls and moves to the next
+      step.
+  - title: The meeting
+    minutes: 2
+    lesson: 01-bmc-meeting
+    notes: >-
+      Tell the story: one fund, two plans, and 227 people who can only telephone.
   - title: A majority vote
-    minutes: 7
+    minutes: 4
     lesson: 01-bmc-meeting
     section: a-majority-vote
     notes: >-
-      Once everybody has joined, have them move the slider, and count by a show of hands whose evening ends in a
-      split vote. Ask what a real meeting would do next.
+      Have everybody move the slider, and count by a show of hands whose evening ends in a split vote.
+      Ask what a real meeting would do next.
   - title: Voting again
     minutes: 4
     lesson: 01-bmc-meeting
@@ -14,46 +24,35 @@ steps:
     notes: >-
       Ask how long the second proposer should have waited. No answer is long enough, because a split vote and a lost
       result sound alike.
-  - title: What does “agree” mean?
-    minutes: 6
-    lesson: 01-bmc-meeting
-    section: what-does-agree-mean
-    question: ask-agree
-    optional: true
-    notes: >-
-      Ask for an example of consensus from the participants' own work. The question separates safety (something bad
-      never happens) from liveness (something good eventually does).
   - title: Building a better vote
     minutes: 27
     lesson: 01-bmc-meeting
     section: building-a-better-vote
     notes: >-
-      Everybody plays the five rounds, alone or in pairs. Round 4 is the hardest, so show its attack on the
-      projector after about 15 minutes.
+      Everybody plays the five rounds, alone or in pairs. Round 4 is the hardest, so when most of the room has
+      reached it, press 4 to show its attack. ↓ passes over a round.
   - title: Why your rules work
-    minutes: 5
+    minutes: 6
     lesson: 01-bmc-meeting
     section: why-your-rules-work
     notes: >-
       Ask somebody to say, for each rule, which attack it stopped.
-  - title: Quorum intersection
-    minutes: 9
-    lesson: 01-bmc-meeting
-    section: quorum-intersection
-    question: ask-split-smaller
-    optional: true
+  - minutes: 9
+    cluster: rules
     notes: >-
-      Ask why a majority of those who answer would not do. Both sides of a partition would have one.
+      The room now runs the rules that it has invented, with each phone as an acceptor. One request arrives late and
+      must be refused. Replay the game, and ask why the rival, who wanted the pumps, proposed the drains.
   - title: The five rules
-    minutes: 5
+    minutes: 6
     lesson: 02-single-decree
     section: the-five-rules
     notes: >-
-      Have participants step through the run and explain why Bandra does not wait for the third promise.
+      Step through the run, and ask why Bandra does not wait for the third promise.
   - title: The acceptor, by hand
-    minutes: 5
+    minutes: 4
     lesson: 02-single-decree
     section: the-acceptor-by-hand
+    optional: true
     notes: >-
       Everybody plays an acceptor that has already voted and is asked to vote again. Many expect a vote to be
       permanent, so stress that an acceptor compares ballots and never looks at values.
@@ -73,3 +72,9 @@ steps:
     optional: true
     notes: >-
       Ask at which moment the drains are chosen, and which nodes know it at that point.
+  - title: Recap
+    minutes: 3
+    lesson: 02-single-decree
+    section: recap
+    notes: >-
+      Before you show each point, ask for it: when is a value final, and why can no later ballot undo it?

@@ -1,13 +1,23 @@
 title: One day, from votes to a replicated log
 releases: true
 steps:
+  - title: Everybody joins
+    minutes: 3
+    notes: >-
+      The projector shows how to join. From here on, PageDown turns the slides, runs the polls and moves to the next
+      step.
+  - title: The meeting
+    minutes: 2
+    lesson: 01-bmc-meeting
+    notes: >-
+      Tell the story: one fund, two plans, and 227 people who can only telephone.
   - title: A majority vote
-    minutes: 7
+    minutes: 4
     lesson: 01-bmc-meeting
     section: a-majority-vote
     notes: >-
-      Once everybody has joined, have them move the slider, and count by a show of hands whose evening ends in a
-      split vote. Ask what a real meeting would do next.
+      Have everybody move the slider, and count by a show of hands whose evening ends in a split vote.
+      Ask what a real meeting would do next.
   - title: Voting again
     minutes: 4
     lesson: 01-bmc-meeting
@@ -16,7 +26,7 @@ steps:
       Ask how long the second proposer should have waited. No answer is long enough, because a split vote and a lost
       result sound alike.
   - title: What does “agree” mean?
-    minutes: 7
+    minutes: 6
     lesson: 01-bmc-meeting
     section: what-does-agree-mean
     question: ask-agree
@@ -24,18 +34,23 @@ steps:
       Ask for an example of consensus from the participants' own work. The question separates safety (something bad
       never happens) from liveness (something good eventually does).
   - title: Building a better vote
-    minutes: 29
+    minutes: 27
     lesson: 01-bmc-meeting
     section: building-a-better-vote
     notes: >-
-      Everybody plays the five rounds, alone or in pairs. Round 4 is the hardest, so show its attack on the
-      projector after about 15 minutes.
+      Everybody plays the five rounds, alone or in pairs. Round 4 is the hardest, so when most of the room has
+      reached it, press 4 to show its attack. ↓ passes over a round.
   - title: Why your rules work
     minutes: 6
     lesson: 01-bmc-meeting
     section: why-your-rules-work
     notes: >-
       Ask somebody to say, for each rule, which attack it stopped.
+  - minutes: 9
+    cluster: rules
+    notes: >-
+      The room now runs the rules that it has invented, with each phone as an acceptor. One request arrives late and
+      must be refused. Replay the game, and ask why the rival, who wanted the pumps, proposed the drains.
   - title: Quorum intersection
     minutes: 10
     lesson: 01-bmc-meeting
@@ -45,13 +60,13 @@ steps:
     notes: >-
       Ask why a majority of those who answer would not do. Both sides of a partition would have one.
   - title: The five rules
-    minutes: 6
+    minutes: 5
     lesson: 02-single-decree
     section: the-five-rules
     notes: >-
-      Have participants step through the run and explain why Bandra does not wait for the third promise.
+      Step through the run, and ask why Bandra does not wait for the third promise.
   - title: The acceptor, by hand
-    minutes: 6
+    minutes: 4
     lesson: 02-single-decree
     section: the-acceptor-by-hand
     notes: >-
@@ -68,7 +83,7 @@ steps:
       participant's solution on the projector. Anyone who finishes early can go on to the exercises that this plan
       leaves out. Open the solution at the end.
   - title: When is a value final?
-    minutes: 12
+    minutes: 10
     lesson: 02-single-decree
     section: when-is-a-value-final
     question: ask-scattered-votes
@@ -76,25 +91,32 @@ steps:
       Most people expect the value that a majority holds to win. After the run, ask what would change if both votes
       had been cast at one ballot.
   - title: Chosen before anybody knows
-    minutes: 13
+    minutes: 11
     lesson: 02-single-decree
     section: chosen-before-anybody-knows
     question: rain-story-guess
     notes: >-
       Ask at which moment the drains are chosen, and which nodes know it at that point.
   - title: The value-selection rule
-    minutes: 14
+    minutes: 12
     lesson: 02-single-decree
     section: exercise-the-value-selection-rule
     notes: >-
       The cloudburst is replayed with each participant's own rule. Ask whose rule gets two values chosen, and why.
   - title: The proof in four steps
-    minutes: 15
+    minutes: 12
     lesson: 02-single-decree
     section: the-proof-in-four-steps
     optional: true
     notes: >-
       Read each step aloud, and ask which attack of the opening game it rules out.
+  - title: Strike out a line
+    minutes: 4
+    lesson: 02-single-decree
+    section: strike-out-a-line
+    optional: true
+    notes: >-
+      Let the room call out a letter and predict which step of the proof fails. Then press that letter.
   - title: Lunch
     minutes: 60
   - title: A node that comes back
@@ -161,7 +183,7 @@ steps:
     notes: >-
       Before you open the section, ask which half of Paxos could be done before a payment arrives.
   - title: Taking over
-    minutes: 25
+    minutes: 22
     lesson: 05-multi-paxos
     section: taking-over
     question: ask-skip-slot
@@ -173,3 +195,9 @@ steps:
     notes: >-
       This is the longest exercise of the day. After 20 minutes, show a common mistake on the projector, and open
       the solution at the end.
+  - title: Recap
+    minutes: 3
+    lesson: 05-multi-paxos
+    section: recap
+    notes: >-
+      Ask what a new leader has to do before its first payment, and which rule of this morning that is.

@@ -185,8 +185,8 @@ async function createServer(folder: string, https: Certificate | undefined) {
 
 /** A warning for each step that is allotted less time than a class is likely to need. */
 function warnAboutShortSteps({ steps }: Plan, course: PlannedCourse): readonly string[] {
-  return steps.flatMap((step) => {
-    const needed = minutesNeeded(step, course);
+  return steps.flatMap((step, index) => {
+    const needed = minutesNeeded(step, course, steps[index + 1]);
     if (step.minutes >= Math.floor(needed)) return [];
     return `“${step.title}” has ${step.minutes} minutes in the plan, but a class needs about ${Math.ceil(needed)}.`;
   });

@@ -166,15 +166,26 @@ const minutesPerQuestion = 3;
 /** How much longer an exercise takes a class than one person, since the class waits for its slower members. */
 const roomFactor = 1.5;
 
-/** Estimates the minutes that a class needs for a step, using the same method as the lessons' own time estimates. */
-export function minutesNeeded({ place, question, own }: PlannedStep, course: PlannedCourse): number {
+/**
+ * Estimates the minutes that a class needs for a step, using the same method as the lessons' own time estimates.
+ *
+ * @param next the following step. If its section lies within this one's, this step ends there.
+ */
+export function minutesNeeded(
+  { place, question, own }: PlannedStep,
+  course: PlannedCourse,
+  next?: PlannedStep,
+): number {
   const forQuestion = question === null && own === null ? 0 : minutesPerQuestion;
   if (place === null) return forQuestion;
   if (place.kind === "exercise") {
     return roomFactor * course.exercises.find(({ slug }) => slug === place.slug)!.minutes;
   }
   const lesson = course.lessons.find(({ slug }) => slug === place.slug)!;
-  return studyMinutes(cellsOf(lesson, place.section)) + forQuestion;
+  const cells = cellsOf(lesson, place.section);
+  const [later] = next?.place?.slug === place.slug ? cellsOf(lesson, next.place.section) : [];
+  const end = cells.findIndex(({ id }) => id === later?.id);
+  return studyMinutes(end > 0 ? cells.slice(0, end) : cells) + forQuestion;
 }
 
 /** The cells of a section including its subsections, or of the whole lesson if `section` is empty. */

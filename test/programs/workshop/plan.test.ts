@@ -43,7 +43,7 @@ describe.each(planNames)("the workshop plan %s", (name) => {
 
   it("gives each step at least its estimated time", () => {
     for (const [nth, step] of plan.steps.entries()) {
-      const needed = minutesNeeded(step, course) + (nth === 0 ? minutesToJoin : 0);
+      const needed = minutesNeeded(step, course, plan.steps[nth + 1]) + (nth === 0 ? minutesToJoin : 0);
       expect(step.minutes, step.title).toBeGreaterThanOrEqual(Math.floor(needed));
     }
   });
@@ -60,6 +60,12 @@ describe.each(planNames)("the workshop plan %s", (name) => {
     expect(total(() => true)).toBeLessThanOrEqual(most!);
     expect(total(({ place }) => place === null)).toBeGreaterThanOrEqual(breaks!);
     expect(total(({ isOptional }) => isOptional)).toBeGreaterThanOrEqual(optional);
+  });
+
+  it("has a step for joining, a game in which the room is the cluster, and a closing recap", () => {
+    expect(plan.steps[0]).toMatchObject({ title: "Everybody joins", place: null });
+    expect(plan.steps.map(({ cluster }) => cluster?.evening)).toContain("rules");
+    expect(plan.steps.at(-1)?.place?.section).toBe("recap");
   });
 
   it("has instructor notes for each lesson and exercise step", () => {

@@ -9,7 +9,7 @@ export {
   type History,
   type LoggedEvent,
 } from "./history.ts";
-export { layOutSheet } from "./layout.ts";
+export { boxHeights, layOutSheet } from "./layout.ts";
 export { legendOf } from "./legend.ts";
 export { sheetStyle } from "./marks.ts";
 export { observersSheet } from "./observer.ts";

@@ -11,6 +11,7 @@ export interface SheetLayout {
   readonly shown: readonly number[];
   readonly names: readonly string[];
   readonly boxWidth: number;
+  readonly boxHeight: number;
   /** The space between two columns, in the middle of which a promise is drawn. */
   readonly gap: number;
   /** Whether the columns are too narrow for words, so that values are drawn as shapes alone. */
@@ -23,12 +24,18 @@ export interface SheetLayout {
 }
 
 const margin = 16;
-export const boxHeight = 46;
+/** A box that can be tapped has to be higher than its marks need. */
+export const boxHeights = { read: 35, tapped: 46 } as const;
 export const footHeight = 48;
 const [minPitch, maxPitch, rowGap] = [44, 190, 9] as const;
 
 /** @param isLive whether the sheet is being played on. Its boxes then stay in place whatever marks appear, and it has no title. */
-export function layOutSheet({ rows, columns }: Sheet, maxWidth: number, isLive = false): SheetLayout {
+export function layOutSheet(
+  { rows, columns }: Sheet,
+  maxWidth: number,
+  isLive = false,
+  boxHeight: number = boxHeights.read,
+): SheetLayout {
   const names = rows.map(({ name }) => fitText(name, 14, maxWidth / 4.5));
   const inset = isLive ? 2 : margin;
   const left = inset + 6 + Math.max(textWidth("restarted", 11), ...names.map((name) => textWidth(name, 14)));
@@ -51,6 +58,7 @@ export function layOutSheet({ rows, columns }: Sheet, maxWidth: number, isLive =
     shown,
     names,
     boxWidth: pitch - gap,
+    boxHeight,
     gap,
     isTight: pitch < 84,
     x,

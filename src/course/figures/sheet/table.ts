@@ -1,6 +1,6 @@
 /** Draws the rows and columns of a sheet. It knows no protocol and no scene. */
 import { fitText, group, text, textWidth, type Point } from "../space-time/svg.ts";
-import { boxHeight, footHeight, type SheetLayout } from "./layout.ts";
+import { footHeight, type SheetLayout } from "./layout.ts";
 import {
   arrow,
   bar,
@@ -49,7 +49,7 @@ export function drawTable(scene: Scene): string {
   ]);
 }
 
-const drawNames = ({ sheet, names, inset, y }: Scene): string =>
+const drawNames = ({ sheet, names, inset, y, boxHeight }: Scene): string =>
   sheet.rows
     .map(({ status }, row) => {
       const middle = y(row) + boxHeight / 2;
@@ -138,16 +138,16 @@ function drawCell({ state, isNew }: Box, frame: Frame, { column, scene }: Place)
   return rect(`cell ${state}${isNew ? " latest" : ""}`, frame) + (state === "closed" ? hatching(frame) : "");
 }
 
-function drawPromise({ promise }: Box, { x, y }: Frame, { row, column, scene }: Place): string {
+function drawPromise({ promise }: Box, { x, y, height }: Frame, { row, column, scene }: Place): string {
   if (promise === undefined) return "";
   const { isCounted, reports } = promise;
-  const at = { x: x + 1, y: y + boxHeight / 2 };
-  const bracket = bar(isCounted, at, boxHeight - 2);
+  const at = { x: x + 1, y: y + height / 2 };
+  const bracket = bar(isCounted, at, height - 2);
   if (!isCounted || reports === null || reports >= column || !scene.shown.includes(reports)) return bracket;
   const [own, ...passed] = scene.sheet.columns.slice(reports, column).map(({ boxes }) => boxes[row]!.votes);
   if (own![0] === undefined) return bracket;
   // An arrow must not seem to start at a vote that it only passes.
-  const drop = passed.some((votes) => votes.length > 0) ? 18 : 0;
+  const drop = passed.some((votes) => votes.length > 0) ? Math.min(18, height / 2 - 1) : 0;
   return (
     arrow(
       hueClass(scene.values.indexOf(own![0])),
@@ -158,10 +158,10 @@ function drawPromise({ promise }: Box, { x, y }: Frame, { row, column, scene }: 
   );
 }
 
-function drawContents(box: Box, { x, y, width }: Frame, { row, column, scene }: Place): string {
+function drawContents(box: Box, { x, y, width, height }: Frame, { row, column, scene }: Place): string {
   const { votes, state, promise, waiting, isRefused, isNew } = box;
   const terms = termsOf(scene.sheet);
-  const middle = { x: x + width / 2, y: y + boxHeight / 2 };
+  const middle = { x: x + width / 2, y: y + height / 2 };
   if (votes.length > 0) {
     const pills = tokens("cast", votes, x, middle.y, scene);
     return isNew ? group("landed", [pills]) : pills;
@@ -183,7 +183,7 @@ function drawContents(box: Box, { x, y, width }: Frame, { row, column, scene }: 
         : terms.promised;
   return centred(
     `${isRefused ? "bad" : "soft"}${state === "closed" ? " halo" : ""}`,
-    { ...middle, y: middle.y - (isCrossed ? 12 : 0) },
+    { ...middle, y: middle.y - (isCrossed ? height / 4 : 0) },
     12,
     words,
   );

@@ -43,7 +43,8 @@ export function layOutRows(
   return { flow: "right", left, right, top, bottom, scale, laneOf: (node) => lanes.get(node) ?? first };
 }
 
-const laneGap = (lanes: number): number => (lanes <= 3 ? 108 : lanes <= 5 ? 84 : lanes <= 9 ? 64 : 44);
+/** Up to seven lanes share one height, at which a diagram of the default width has the proportions of a screen. */
+const laneGap = (lanes: number): number => Math.max(36, Math.min(108, Math.floor(216 / (lanes - 1))));
 
 /** The width of a figure on a phone, in pixels. */
 export const narrowWidth = 350;

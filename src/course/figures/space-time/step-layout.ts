@@ -14,6 +14,8 @@ export interface SteppedRun {
   readonly isPlaying?: boolean;
   /** Moves the lanes closer together, to leave room for controls below the diagram. */
   readonly isCompact?: boolean | undefined;
+  /** The height to fill, on a slide. */
+  readonly height?: number | undefined;
   /** The step to point out, such as the one that explains the outcome of a game. */
   readonly moment?: Omit<Reveal, "text"> | undefined;
 }
@@ -36,10 +38,13 @@ export function layOutSteps(run: SteppedRun, width: number) {
   const { lanes, isFog } = playback;
   const isRevealed = answered >= 0 && !isFog;
   // A run to debug leaves room for the nodes' states below the diagram.
-  const laneHeight =
+  const usualHeight =
     playback.debug || run.isCompact
       ? Math.max(22, Math.min(44, Math.floor(140 / playback.lanes.length)))
       : (lanes.length > 5 ? 38 : lanes.length > 3 || isFog ? 52 : 72) * (width < phoneWidth ? 0.8 : 1);
+  const margins = 56 + (moment ? captionHeight : 0) + (isRevealed ? captionHeight : 0);
+  const laneHeight =
+    run.height === undefined ? usualHeight : Math.min(110, (run.height - margins) / (lanes.length - 1));
   const isWindowed = moves.length > maxSteps;
   const places = moves.length + (isAsking ? 2.4 : isFog ? 1.4 : 0.4);
   // The first and last steps need room for their marks, however close the steps are.

@@ -4,13 +4,24 @@ import { group, wrapText } from "../space-time/svg.ts";
 import type { Legend, Row } from "./frame.ts";
 import { bareName, describeGlyph, drawGlyph } from "./glyphs.ts";
 import { describeReport, drawReport } from "./report-card.ts";
-import { box, fitted, moved, textWidth, written, type Rect, type Shape } from "./shapes.ts";
+import {
+  box,
+  fitted,
+  moved,
+  textWidth,
+  written,
+  minScaleOnSlide,
+  type Density,
+  type Rect,
+  type Shape,
+} from "./shapes.ts";
 
 const nameWidth = 92;
 const padding = 6;
 const lineHeight = 16;
 /** Rather than shrink any further, the memory moves below the disk. */
-const minScale = 0.7;
+const minScaleAt = (density: Density, isText = false): number =>
+  density === "slide" ? minScaleOnSlide : isText ? 0.9 : 0.7;
 
 const parts = ["disk", "memory"] as const;
 const captions = { disk: "on disk", memory: "in memory" };
@@ -58,9 +69,10 @@ function layOutPlate(
   picture: NodePicture,
   part: Plate["part"],
   maxWidth: number,
-  top: number,
+  density: Density,
   legend: Legend,
 ): Plate {
+  const top = density === "roomy" ? 14 : 2;
   const isLine = ([, glyph]: DrawnFact): boolean =>
     typeof glyph === "string" && (isAllText(picture) || glyph.length > 12);
   const next = { x: 2, y: top };
@@ -69,7 +81,7 @@ function layOutPlate(
     .toSorted((a, b) => Number(isLine(a)) - Number(isLine(b)))
     .map((fact) => {
       const shape = drawFact(fact, isLine(fact), maxWidth, legend);
-      if (isLine(fact) || next.x + shape.width > maxWidth / minScale)
+      if (isLine(fact) || next.x + shape.width > maxWidth / minScaleAt(density))
         Object.assign(next, { x: 2, y: size.height });
       const cell = { ...shape, ...next, fact };
       next.x += shape.width + 1;
@@ -80,15 +92,15 @@ function layOutPlate(
   return { part, cells, x: 0, y: 0, width: size.width, height: size.height + 2 };
 }
 
-/** Arranges a node's facts, and returns the size that its card needs. A dense card omits the captions of its plates. */
-export function layOutCard(picture: NodePicture, maxWidth: number, isDense: boolean, legend: Legend) {
+/** Arranges a node's facts, and returns the size that its card needs. */
+export function layOutCard(picture: NodePicture, maxWidth: number, density: Density, legend: Legend) {
   const room = maxWidth - nameWidth - padding;
   const plates = parts
     .filter((part) => picture[part].length > 0)
-    .map((part) => layOutPlate(picture, part, room, isDense ? 2 : 14, legend));
+    .map((part) => layOutPlate(picture, part, room, density, legend));
   const [disk, memory] = plates;
   if (disk && memory) {
-    const fits = (disk.width + memory.width + 4) * (isAllText(picture) ? 0.9 : minScale) <= room;
+    const fits = (disk.width + memory.width + 4) * minScaleAt(density, isAllText(picture)) <= room;
     plates[1] = { ...memory, ...(fits ? { x: disk.width + 4 } : { y: disk.height + 2 }) };
   }
   const width = Math.max(1, ...plates.map((plate) => plate.x + plate.width));
@@ -101,20 +113,20 @@ export function layOutCard(picture: NodePicture, maxWidth: number, isDense: bool
     role,
     factsHeight: height * scale,
     width: nameWidth + width * scale + padding,
-    height: Math.max(height * scale + (isDense ? 8 : 14), 28 + 12 * role.length),
+    height: Math.max(height * scale + (density === "roomy" ? 14 : 8), 28 + 12 * role.length),
   };
 }
 
 /** @returns the drawing, and the x position of what the row's note points at. */
-export function drawCard(row: Row, { width, height }: Rect, isDense: boolean, legend: Legend) {
+export function drawCard(row: Row, { width, height }: Rect, density: Density, legend: Legend) {
   const { picture, before, isUp, isYou, note, report } = row;
   const name = bareName(legend.lanes[row.lane]!);
   const look = picture === null ? "unknown" : isUp ? (picture.isLeader ? "leader" : "") : "crashed";
+  // On a slide, the facts reach the far corner.
+  const tab = density === "slide" ? 26 : width - 26;
   const outline =
     box(`outline ${look} ${isYou ? "yours" : ""}`, width, height, 11) +
-    (isYou
-      ? box("you-tab", 32, 14, 7, width - 42, -6) + written("mid bold inverse", width - 26, 4.5, "you", 12)
-      : "");
+    (isYou ? box("you-tab", 32, 14, 7, tab - 16, -6) + written("mid bold inverse", tab, 4.5, "you", 12) : "");
   const title = (y: number): string => fitted("bold", 10, y, name, 16, nameWidth - 8);
   if (report !== undefined) {
     const source =
@@ -134,7 +146,7 @@ export function drawCard(row: Row, { width, height }: Rect, isDense: boolean, le
   const layout = layOutCard(
     { ...picture, role: (picture.isLeader ? "★\u00a0" : "") + role },
     width,
-    isDense,
+    density,
     legend,
   );
   const top = height / 2 + (role ? 4 - 6.5 * layout.role.length : 5);
@@ -164,7 +176,9 @@ export function drawCard(row: Row, { width, height }: Rect, isDense: boolean, le
     return moved(
       plate.x,
       plate.y,
-      ground + (isDense ? "" : written("dim aside", 5, 11, captions[plate.part], 10.5)) + cells.join(""),
+      ground +
+        (density === "roomy" ? written("dim aside", 5, 11, captions[plate.part], 10.5) : "") +
+        cells.join(""),
     );
   });
   const facts = moved(nameWidth, (height - layout.factsHeight) / 2, plates.join(""), layout.scale);

@@ -35,19 +35,19 @@ export function drawFrame(frame: Frame, layout: StageLayout, places: Places): Dr
     const place = layout.rows.get(row.lane);
     if (place === undefined) return [];
     const { card, tray, isBelow } = place;
-    const { svg, target } = drawCard(row, card, layout.isDense, frame);
+    const { svg, target } = drawCard(row, card, layout.density, frame);
     const own = frame.items.filter(({ lane }) => lane === row.lane);
     const items = own
       .filter(({ key }) => places.has(key))
       .toSorted((a, b) => places.get(a.key)! - places.get(b.key)!)
       .map((item) => {
         const rect = rectOfPlace(place, places.get(item.key)!);
-        return { item, rect, svg: drawItem(item, rect, isBelow, frame) };
+        return { item, rect, svg: drawItem(item, rect, isBelow, layout.density, frame) };
       });
     const omitted = own.length - items.length;
     const more =
       omitted > 0 && place.lines > 0
-        ? written("dim end", tray.x + tray.width - 6, tray.y + (isBelow ? -2 : 2), `+${omitted} more`, 10)
+        ? written("dim end", tray.x + tray.width - 6, tray.y + (isBelow ? -2 : 2), `+${omitted} more`, 11)
         : "";
     const note = row.note && layout.gap >= noteHeight ? drawNote(row.note, target, layout.width) : "";
     return [{ row, card, target: card.x + target, svg: moved(card.x, card.y, svg + note) + more, items }];

@@ -102,7 +102,7 @@ function tally(voters: readonly Voter[], needed: number | undefined, legend: Leg
       width / 2,
       17,
       initialOf(name, legend),
-      isVoid ? 10 : 12,
+      isVoid ? 11.5 : 12,
     );
     return {
       width,

@@ -3,6 +3,7 @@ export { drawFrame, type Drawing, type DrawnItem, type DrawnRow } from "./draw.t
 export { cardAt, rowsAt, type Frame, type Item, type Legend } from "./frame.ts";
 export { describeGlyph, drawGlyph } from "./glyphs.ts";
 export { layOutCards, layOutStage, planRows, type StageLayout } from "./layout.ts";
+export { layOutSlide } from "./slide-layout.ts";
 export { placeItems, type Places } from "./places.ts";
 export { maxRows, opensOnDiagram } from "./preference.ts";
 export type { Rect } from "./shapes.ts";

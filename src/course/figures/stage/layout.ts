@@ -5,7 +5,7 @@ import { faceOnMessage, isBlank, pictureOnCard, type Legend } from "./frame.ts";
 import { widthOfFace } from "./item.ts";
 import { reportHeight } from "./report-card.ts";
 import { reportsIn } from "./reports.ts";
-import type { Rect } from "./shapes.ts";
+import type { Density, Rect } from "./shapes.ts";
 
 /** What a row must have room for. */
 export interface RowPlan {
@@ -41,7 +41,7 @@ export interface StageLayout {
   readonly height: number;
   readonly rows: ReadonlyMap<number, RowLayout>;
   readonly isNarrow: boolean;
-  readonly isDense: boolean;
+  readonly density: Density;
   /** The space above each card, in which its note appears. */
   readonly gap: number;
 }
@@ -64,7 +64,10 @@ export function planRows(playback: Playback, moves: readonly Move[]): readonly R
 }
 
 export const noteHeight = 20;
-const stripHeight = 30;
+export const stripHeight = 30;
+
+export const hasNoFacts = (pictures: readonly NodePicture[]): boolean =>
+  pictures.every(({ disk, memory }) => disk.length + memory.length === 0);
 
 /** Whether the trays have to go below the cards. */
 export const isNarrowRoom = ({ width, columns = 0 }: Room): boolean => width < Math.max(640, 92 * columns);
@@ -81,18 +84,19 @@ export function layOutStage(plans: readonly RowPlan[], room: Room, legend: Legen
 
 function layOutRows(plans: readonly RowPlan[], room: Room, isDense: boolean, legend: Legend): StageLayout {
   const { width } = room;
+  const density = isDense ? "dense" : "roomy";
   const isNarrow = isNarrowRoom(room);
   const isStacked = isNarrow && !hasFewColumns(room);
   const narrowWidth = isStacked ? width : width - 6 - minPitch * room.columns!;
   const maxCardWidth = isNarrow ? narrowWidth : room.columns ? Math.min(400, width * 0.47) : width * 0.56;
-  const sizes = plans.map((plan) => sizeOfCard(plan, maxCardWidth, isDense, legend));
+  const sizes = plans.map((plan) => sizeOfCard(plan, maxCardWidth, density, legend));
   const cardWidth =
     isNarrow || room.columns ? maxCardWidth : Math.max(220, ...sizes.map((size) => size.width + 24));
   const lineHeight = isDense ? 60 : 66;
   const rows = plans.map(({ pictures, lines, hasReport }, index) => {
     const isBelow = isStacked && pictures.length > 0;
     const minHeight = isDense || pictures.length === 0 ? 54 : 72;
-    const isStrip = lines === 0 && pictures.every(({ disk, memory }) => disk.length + memory.length === 0);
+    const isStrip = lines === 0 && hasNoFacts(pictures);
     const height = hasReport
       ? reportHeight
       : isStrip
@@ -137,11 +141,11 @@ function layOutRows(plans: readonly RowPlan[], room: Room, isDense: boolean, leg
     y += height;
     return [plans[index]!.lane, row] as const;
   });
-  return { width, height: y + 4, rows: new Map(placed), isNarrow, isDense, gap };
+  return { width, height: y + 4, rows: new Map(placed), isNarrow, density, gap };
 }
 
-function sizeOfCard({ pictures }: RowPlan, maxWidth: number, isDense: boolean, legend: Legend) {
-  const cards = pictures.map((picture) => layOutCard(picture, maxWidth, isDense, legend));
+export function sizeOfCard({ pictures }: RowPlan, maxWidth: number, density: Density, legend: Legend) {
+  const cards = pictures.map((picture) => layOutCard(picture, maxWidth, density, legend));
   return {
     width: Math.max(0, ...cards.map(({ width }) => width)),
     height: Math.max(0, ...cards.map(({ height }) => height)),
@@ -152,10 +156,10 @@ function sizeOfCard({ pictures }: RowPlan, maxWidth: number, isDense: boolean, l
 export function layOutCards(plans: readonly RowPlan[], width: number, legend: Legend): StageLayout {
   const gap = 6;
   const visible = plans.filter(({ pictures }) => !pictures.every(isBlank));
-  const widest = Math.max(170, ...visible.map((plan) => sizeOfCard(plan, 350, false, legend).width));
+  const widest = Math.max(170, ...visible.map((plan) => sizeOfCard(plan, 350, "roomy", legend).width));
   const across = Math.max(1, Math.min(visible.length, Math.floor(width / widest)));
   const cardWidth = (width + gap) / across - gap;
-  const heights = visible.map((plan) => Math.max(54, sizeOfCard(plan, cardWidth, false, legend).height));
+  const heights = visible.map((plan) => Math.max(54, sizeOfCard(plan, cardWidth, "roomy", legend).height));
   let bottom = 0;
   const rows = visible.map(({ lane }, index) => {
     const column = index % across;
@@ -164,7 +168,7 @@ export function layOutCards(plans: readonly RowPlan[], width: number, legend: Le
     const card = { x: column * (cardWidth + gap), y: bottom - height, width: cardWidth, height };
     return [lane, { card, tray: card, isBelow: false, columns: 0, lines: 0 }] as const;
   });
-  return { width, height: bottom + 4, rows: new Map(rows), isNarrow: true, isDense: false, gap };
+  return { width, height: bottom + 4, rows: new Map(rows), isNarrow: true, density: "roomy", gap };
 }
 
 /** The smallest target that a finger hits reliably (WCAG 2.5.5). */

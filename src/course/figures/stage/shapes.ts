@@ -16,6 +16,12 @@ export interface Rect {
   readonly height: number;
 }
 
+/** A dense card omits the captions of its plates. A slide's cards are dense too, and nothing on it is shrunk below 11 pixels. */
+export type Density = "roomy" | "dense" | "slide";
+
+/** How far a slide may shrink a glyph, whose smallest text has 11.5 pixels. */
+export const minScaleOnSlide = 0.96;
+
 export const moved = (x: number, y: number, svg: string, scale = 1): string =>
   element(
     "g",

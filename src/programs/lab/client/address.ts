@@ -86,8 +86,13 @@ function decoded(text: string): string | null {
   }
 }
 
-/** The URL of a location. @param mode `present` opens a lesson in large type, one section at a time. */
-export function locationUrl({ kind, slug, section }: CourseLocation, mode?: "present"): string {
+export const isPresenting = (): boolean => new URLSearchParams(location.search).has("present");
+
+/** The URL of a location. @param mode `present` opens a lesson as slides. */
+export function locationUrl(
+  { kind, slug, section }: Omit<CourseLocation, "title">,
+  mode?: "present",
+): string {
   const query = mode === undefined ? "" : `?${mode}`;
   if (kind === "exercise") return exerciseUrl(slug);
   return `${lessonUrl(slug)}${query}${section === "" ? "" : `#${section}`}`;

@@ -10,7 +10,7 @@ import {
   BarePage,
 } from "./ui/loading.tsx";
 import { useState, useErrorBoundary } from "preact/hooks";
-import { exerciseSlugIn, isGamePath, lessonSlugIn } from "./address.ts";
+import { exerciseSlugIn, isGamePath, isPresenting, lessonSlugIn } from "./address.ts";
 import { HomePage } from "./home/home-page.tsx";
 import "@fontsource-variable/source-sans-3/wght.css";
 import "@fontsource-variable/jetbrains-mono/wght.css";
@@ -61,6 +61,7 @@ function App({ gate: Gate }: { readonly gate: Gate }) {
   useListeners((signal) => addEventListener("popstate", () => setPath(location.pathname), { signal }), []);
   useFocusRecovery();
   const [lesson, exercise] = [lessonSlugIn(path), exerciseSlugIn(path)];
+  if (lesson !== null && isPresenting()) return <LazyRoute key="deck" load={deckPage} slug={lesson} />;
   if (lesson !== null) return <LazyRoute key="lesson" load={lessonPage} slug={lesson} />;
   if (exercise !== null) {
     return (
@@ -76,6 +77,7 @@ function App({ gate: Gate }: { readonly gate: Gate }) {
 type PageComponent = ComponentType<{ readonly slug: string }>;
 
 const lessonPage = async (): Promise<PageComponent> => (await import("./lesson/lesson-page.tsx")).LessonPage;
+const deckPage = async (): Promise<PageComponent> => (await import("./deck/deck-page.tsx")).DeckPage;
 const gamePage = async (): Promise<PageComponent> => (await import("./evening/single-player.tsx")).GamePage;
 const exercisePage = async (): Promise<PageComponent> =>
   (await import("./exercise/exercise-page.tsx")).ExercisePage;

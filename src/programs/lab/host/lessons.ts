@@ -18,6 +18,8 @@ interface AnyCell {
   readonly isCompleted?: true;
   /** The cell stands in for a game in viewers that cannot show it. The lab hides the cell. */
   readonly isOutsideLab?: true;
+  /** Jupyter's `slideshow.slide_type`, which overrides the rule that derives slides. A `subslide` counts as a `slide`. */
+  readonly slideType?: "slide" | "notes" | "skip";
 }
 
 export interface ProseCell extends AnyCell {

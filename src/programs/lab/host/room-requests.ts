@@ -54,6 +54,8 @@ const deed = v.variant("kind", [
     idea: v.nullable(textUpTo(1_000)),
     text: solution,
   }),
+  // The round of the opening game, counted from 1.
+  ofKind("reached", { round: v.pipe(count, v.minValue(1), v.maxValue(100)) }),
   // Raises the participant's hand with a question. Null lowers it.
   ofKind("hand", { question: v.nullable(textUpTo(300)) }),
 ]);

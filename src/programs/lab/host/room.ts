@@ -53,8 +53,10 @@ export interface RoomView extends Omit<PublicRoomInfo, "isEmpty"> {
   readonly left: number | null;
   /** The poll that is open or has just been closed. */
   readonly question: AskedQuestion | null;
-  /** The poll's question, if it has left the lessons. `right` is the correct choice, once that has been revealed. */
-  readonly retired?: { readonly text: string; readonly choices: readonly string[]; readonly right?: string };
+  /** The poll's question, if it is in a lesson. */
+  readonly inLesson?: OfferedQuestion;
+  /** The poll's question, if it has left the lessons. */
+  readonly retired?: OfferedQuestion;
   /** This participant's own answer to the poll. */
   readonly answer: string | null;
   /**
@@ -77,6 +79,13 @@ export interface RoomView extends Omit<PublicRoomInfo, "isEmpty"> {
   /** Extra exercises released only to this participant, who is ahead of the class. */
   readonly further: readonly string[];
   readonly hasHandUp: boolean;
+}
+
+interface OfferedQuestion {
+  readonly text: string;
+  readonly choices: readonly string[];
+  /** The correct choice, once that has been revealed. */
+  readonly right?: string;
 }
 
 export interface AskedQuestion {
@@ -111,6 +120,8 @@ export interface ParticipantSummary {
   readonly need: Need | null;
   /** Progress in the class's current exercise, or null if there is none. */
   readonly progress: "solved" | "trying" | "not begun" | null;
+  /** The round of the opening game that they have reached, once they have made a move in it. */
+  readonly round?: number;
   readonly joinedMinutesAgo: number;
   /** Whether the participant has yet to open a page, answer a question or check a solution. */
   readonly isIdle: boolean;

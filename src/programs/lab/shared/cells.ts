@@ -36,6 +36,7 @@ export function lessonCells(notebook: Notebook): readonly LessonCell[] {
       source,
       ...(ours["isCompleted"] === true && { isCompleted: true as const }),
       ...(ours["outsideLab"] === true && { isOutsideLab: true as const }),
+      ...readSlideType(cell),
     };
     if (cell.cell_type !== "code") {
       const { cell_type: kind, attachments } = cell;
@@ -61,6 +62,12 @@ export function lessonCells(notebook: Notebook): readonly LessonCell[] {
     };
     return { kind: "code", ...text, executionCount: cell.execution_count, outputs, run, ...marks };
   });
+}
+
+function readSlideType({ metadata: { slideshow } }: Cell): Pick<LessonCell, "slideType"> {
+  const type = isRecord(slideshow) ? slideshow["slide_type"] : undefined;
+  if (type === "slide" || type === "subslide") return { slideType: "slide" };
+  return type === "notes" || type === "skip" ? { slideType: type } : {};
 }
 
 /** Replaces a notebook's cells with the client's, preserving the metadata of cells that already existed. */

@@ -75,6 +75,9 @@ export function withDependents<Cell extends EditedCell>(
   return found;
 }
 
+/** Whether the code loads the learner's solution to an exercise, or else the course's. */
+export const usesExercise = (source: string): boolean => /\bown(?:Module|Ledger)\b/.test(source);
+
 export const isImport = (statement: string): boolean => statement.startsWith("import ");
 
 /** The names in a notebook's cell. A text cell has none. */

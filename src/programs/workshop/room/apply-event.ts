@@ -55,6 +55,7 @@ function mergedParticipants(first: Participant, other: Participant): Participant
   return {
     ...first,
     place: first.progressAt >= other.progressAt ? first.place : other.place,
+    round: Math.max(first.round ?? 0, other.round ?? 0) || undefined,
     progressAt: Math.max(first.progressAt, other.progressAt),
     seen: new Map([...other.seen, ...first.seen]),
     answers: new Map([...other.answers, ...first.answers]),
@@ -75,6 +76,8 @@ function applyActivity(
   switch (activity.kind) {
     case "moved":
       return { ...before, place: activity.place, progressAt: at };
+    case "reached":
+      return { ...before, round: activity.round, progressAt: at };
     case "chose":
     case "answered": {
       const key = questionKey(activity.lesson, activity.question);

@@ -50,15 +50,16 @@ export function questionForRoom(questions: CourseQuestions, state: RoomState): Q
   return { ...summary, choices: choices.filter(({ choice }) => shown.has(normaliseAnswer(choice))) };
 }
 
-/** Participants cannot find a retired question in their lessons, so the room sends it. */
-export function retiredQuestion(
+/** A question of the course, which participants answer without opening its lesson. */
+export function offeredQuestion(
   questions: CourseQuestions,
   { question }: RoomState,
-): Pick<RoomView, "retired"> {
+): Pick<RoomView, "inLesson" | "retired"> {
   const known = question && questions.get(questionKey(question.lesson, question.question));
-  if (!known?.isRetired) return {};
-  const { text, choices, right } = known;
-  return { retired: { text, choices, ...(question!.isRightShown && { right: choices[right]! }) } };
+  if (!known) return {};
+  const { text, choices, right, isRetired } = known;
+  const offered = { text, choices, ...(question.isRightShown && { right: choices[right]! }) };
+  return isRetired ? { retired: offered } : { inLesson: offered };
 }
 
 /** Matches the `maxLength` of the answer field. */

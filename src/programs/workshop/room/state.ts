@@ -38,8 +38,10 @@ export interface Participant {
   readonly name: string;
   readonly joinedAt: number;
   readonly place: CourseLocation | null;
-  /** When they last made progress by navigating, answering a question or improving their score. */
+  /** When they last made progress by navigating, answering a question, reaching a round or improving their score. */
   readonly progressAt: number;
+  /** The round of the opening game that they have reached. */
+  readonly round?: number | undefined;
   readonly hand: { readonly question: string; readonly since: number } | null;
   /** The highest sequence number received from each of their pages, used to deduplicate reports. */
   readonly seen: ReadonlyMap<string, number>;

@@ -12,7 +12,7 @@ import type {
   CommonMistake,
 } from "../../lab/host/room.ts";
 import type { Plan, CourseQuestions } from "../plan.ts";
-import { questionForRoom, questionSummary, retiredQuestion } from "./questions.ts";
+import { questionForRoom, questionSummary, offeredQuestion } from "./questions.ts";
 import { questionKey, type Participant, type RoomState } from "./state.ts";
 
 /** Settings that are fixed while the server runs. */
@@ -93,7 +93,7 @@ export function roomView({ settings, state, version, now }: Snapshot, participan
     left: timeLeft(state, now),
     question,
     answer: (question && participant.answers.get(questionKey(question.lesson, question.question))) ?? null,
-    ...retiredQuestion(settings.questions, state),
+    ...offeredQuestion(settings.questions, state),
     answers: choices?.map(({ choice, count }) => ({ choice, count })) ?? null,
     call: state.call,
     present: currentLocation(settings, state),
@@ -147,6 +147,7 @@ export function instructorView(snapshot: Snapshot): Omit<InstructorView, "projec
       place: participant.place?.title ?? null,
       need: needOf(participant, lastHeard, isDone ? now : (since ?? now), now),
       progress,
+      ...(participant.round !== undefined && { round: participant.round }),
       joinedMinutesAgo: Math.floor((now - participant.joinedAt) / minute),
       isIdle: participant.seen.size === 0,
     };

@@ -14,6 +14,7 @@ import type { PageHost } from "../../host/host.ts";
 import type { SavedRepair } from "../../shared/level-results.ts";
 import type { LevelRepair } from "../repair/level-repair.tsx";
 import { Board } from "./board.tsx";
+import { Briefing } from "./briefing.tsx";
 import type { BoardProps, LevelProps, Moves } from "./props.ts";
 import { useHost } from "../ui/loading.tsx";
 import { savedGames, saveLevel } from "./results.ts";
@@ -166,31 +167,6 @@ function Success({ puzzle, headline, praise, next, tryCorrectCode, onRepair, nee
           </a>
         )}
       </p>
-    </>
-  );
-}
-
-function Briefing({ briefing, bug, ownLine }: Puzzle & { readonly ownLine: string | undefined }) {
-  const correctLine = bug?.correctLine ?? ownLine;
-  const label = bug?.wrongLine === undefined ? "deleted" : bug.correctLine ? "correct" : "yours";
-  return (
-    <>
-      <p>{briefing}</p>
-      {bug && (
-        <p class="diff">
-          <span class="soft">{bug.where}:</span>
-          {correctLine && (
-            <del>
-              <small>{label}</small> <code>{correctLine}</code>
-            </del>
-          )}
-          {bug.wrongLine && (
-            <ins>
-              <small>bug</small> <code>{bug.wrongLine}</code>
-            </ins>
-          )}
-        </p>
-      )}
     </>
   );
 }

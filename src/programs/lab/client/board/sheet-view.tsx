@@ -2,6 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import type { BoardItem, BoardSheet, SheetTarget } from "../../../../course/board/index.ts";
 import {
+  boxHeights,
   describeBox,
   describeFoot,
   describeHead,
@@ -28,7 +29,11 @@ const [minColumnWidth, namesWidth, maxZoom, legendHeight] = [135, 75, 1.5, 30];
 /** The vote sheet of a game. A screen reader gets a table, whose cells hold the buttons that lie over the drawing. */
 export function SheetView({ sheet, targets, values, room, onTap }: SheetViewProps) {
   const { scene, zoom, svg } = useMemo(() => {
-    const sceneIn = (width: number) => ({ ...layOutSheet(sheet, width, true), sheet, values });
+    const sceneIn = (width: number) => ({
+      ...layOutSheet(sheet, width, true, boxHeights.tapped),
+      sheet,
+      values,
+    });
     const byWidth = room.width / (namesWidth + minColumnWidth * sheet.columns.length);
     const scale = Math.max(
       1,

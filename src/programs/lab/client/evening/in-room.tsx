@@ -1,4 +1,5 @@
 /** The game views for a workshop's three pages: participant, projector and instructor. */
+import { signal } from "@preact/signals";
 import { useEffect, useState } from "preact/hooks";
 import {
   scripts,
@@ -34,13 +35,15 @@ function useGameState<View>(path: string, key: string | undefined, pauseMs = 0):
   const [update, setUpdate] = useState<GameUpdate<View> | null>(null);
   useEffect(() => {
     const unmounted = new AbortController();
-    const { signal } = unmounted;
     const poll = async (seen: string): Promise<void> => {
       const url = `${path}?seen=${seen}`;
-      const next = await requestIdempotent<GameUpdate<View>>("GET", url, { key, signal }).catch(() => null);
+      const next = await requestIdempotent<GameUpdate<View>>("GET", url, {
+        key,
+        signal: unmounted.signal,
+      }).catch(() => null);
       if (next !== null && next.mark !== seen) setUpdate(next);
       await pause(next === null ? delays.afterFailure : pauseMs);
-      if (!signal.aborted) void poll(next?.mark ?? seen);
+      if (!unmounted.signal.aborted) void poll(next?.mark ?? seen);
     };
     void poll("");
     return () => unmounted.abort();
@@ -107,11 +110,42 @@ export function GameOnProjector({ step, roomKey, title }: Props & { readonly tit
   );
 }
 
+interface GameAction {
+  /** Completes “PageDown will …”. */
+  readonly words: string;
+  readonly act: () => void;
+}
+
+const waitFor = (what: string): GameAction => ({ words: `wait for ${what}`, act: () => undefined });
+const whileLoading = (): GameAction => waitFor("the game");
+
+/** What the clicker does in the game on the instructor's page. Null once the game has nothing left in that direction. */
+export const gameKey = signal<(by: 1 | -1) => GameAction | null>(whileLoading);
+
+type GameMove = { readonly kind: Press | "begin" | "show"; readonly scene?: number | null };
+
+/** The key never ends a game in which somebody still has to answer. */
+function actionIn(view: BoardView | null, by: 1 | -1, send: (move: GameMove) => void): GameAction | null {
+  const action = (words: string, move: GameMove): GameAction => ({ words, act: () => send(move) });
+  if (view === null) return by < 0 ? null : action("start the game", { kind: "begin" });
+  const { phase, wards, result, scene } = view;
+  if (result === null) {
+    if (by < 0 || (phase === "playing" && wards.some(({ isCalled }) => isCalled)))
+      return waitFor("the players");
+    return phase === "playing"
+      ? action("end the game", { kind: "ask" })
+      : action("reveal the result", { kind: "tell" });
+  }
+  const next = (scene ?? -1) + by;
+  if (next < -1 || next >= result.scenes.length) return null;
+  return action("go on with the replay", { kind: "show", scene: next < 0 ? null : next });
+}
+
 export function GamePanel({ step, roomKey: key }: Props) {
   const path = `/room/evenings/${step}/board`;
   const update = useGameState<BoardView>(path, key, delays.betweenBoards);
   const [problem, setProblem] = useState("");
-  const send = (body: { readonly kind: Press | "begin" | "show"; readonly scene?: number | null }): void =>
+  const send = (body: GameMove): void =>
     void requestOnce<{ readonly counts: boolean }>("POST", path, { key, body }).then(
       ({ counts }) =>
         setProblem(
@@ -119,6 +153,10 @@ export function GamePanel({ step, roomKey: key }: Props) {
         ),
       (error: unknown) => setProblem((error as Error).message),
     );
+  useEffect(() => {
+    if (update) gameKey.value = (by) => actionIn(update.view, by, send);
+    return () => void (gameKey.value = whileLoading);
+  }, [update]);
   if (update === null) return null;
   const { view } = update;
   return (

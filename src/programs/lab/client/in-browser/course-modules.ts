@@ -12,14 +12,14 @@ const modules: Readonly<Record<string, () => Promise<object>>> = {
   "paxoslab/figures": async () => import("../../../../api/figures.ts"),
   "paxoslab/levels": async () => import("../../../../api/levels.ts"),
   "paxoslab/player": async () => import("../../../../api/player.ts"),
-};
-
-/** Modules that are too slow for reruns while a slider moves. Ordinary cells on the static site can import them. */
-const slowModules: typeof modules = {
   "paxoslab/verify": async () => import("../../../../api/verify.ts"),
   "paxoslab/trial": async () => import("../../../../api/trial.ts"),
   "paxoslab/experiments": async () => import("../../../../api/experiments.ts"),
   "paxoslab/wire": async () => import("../../../../api/wire.ts"),
+};
+
+/** Modules for judging and signing, which no knob needs. Ordinary cells on the static site can import them. */
+const slowModules: typeof modules = {
   "paxoslab/study": async () => (await import("./study.ts")).studyWith(courseModule),
   "node:crypto": async () => ({
     ...(await import("./node/crypto.ts")),

@@ -102,7 +102,7 @@ function Results({ cell, model, position }: CodeCellProps) {
         </Games.Provider>
       </ChangeRun.Provider>
       <MissingNameHelp cell={cell} model={model} />
-      <Knobs cell={cell} model={model} />
+      <Knobs cell={cell} knobRuns={model.knobRuns} />
     </div>
   );
 }

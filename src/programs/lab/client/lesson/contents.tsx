@@ -1,9 +1,9 @@
-import { computed, type ReadonlySignal, useComputed, useSignal } from "@preact/signals";
+import { computed, type ReadonlySignal, useComputed } from "@preact/signals";
 import { translate } from "../ui/reading-language.ts";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { Heading } from "../../../../notebook/ipynb/browser.ts";
 import type { ExerciseSummary, LessonSummary } from "../../host/lessons.ts";
-import { lessonUrl, sectionAt } from "../address.ts";
+import { lessonUrl } from "../address.ts";
 import { headerHeight, currentLocation } from "../ui/reading-position.ts";
 import { Link } from "../ui/controls.tsx";
 import { lessonNumber } from "../../shared/paths.ts";
@@ -12,12 +12,10 @@ import { isLevelWon } from "../../shared/level-results.ts";
 import { formatCount } from "../../../../text/index.ts";
 import { levelResults } from "../board/results.ts";
 import { wholeMinutes } from "../../shared/study-time.ts";
-import { useMedia, useListeners } from "../ui/hooks.ts";
+import { useMedia } from "../ui/hooks.ts";
 import { describeOpen, sectionsOf, type Section } from "./sections.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import { outlineOf } from "./prose.ts";
-import { focusOf, isComposing } from "./keys.ts";
-import type { CellModel } from "../model/cell.ts";
 
 interface ContentsProps {
   readonly headings: readonly Heading[];
@@ -248,47 +246,3 @@ export function useSections(
     sectionsOf(model.cells.value, outlineOf(model.cells.value), exercises, levelResults.value);
   return useMemo(() => computed(sections), [model, exercises]);
 }
-
-/** `?present` in the URL selects presentation mode: one section at a time, in large type. */
-const isPresenting = (): boolean => new URLSearchParams(location.search).has("present");
-
-/** The cells of the section that is presented; null if the whole lesson is shown. */
-export function useSlide(sections: ReadonlySignal<readonly Section[]>): readonly CellModel[] | null {
-  const wanted = useSignal<number | null>(null);
-  const hash = useSignal(location.hash);
-  const index = useComputed(() => {
-    const named = sectionAt(hash.value);
-    const first = sections.value.findIndex(({ slug, cells }) => slug === named || isIn(cells, named));
-    return wanted.value ?? Math.max(0, first);
-  });
-  useListeners(
-    (signal) => {
-      if (!isPresenting()) return;
-      document.documentElement.dataset["presenting"] = "";
-      const onKeyDown = (event: KeyboardEvent): void => {
-        const step = { PageDown: 1, PageUp: -1 }[event.key];
-        if (step === undefined || isComposing(event) || focusOf(event.target) === "editor") return;
-        event.preventDefault();
-        event.stopPropagation();
-        const last = sections.peek().length - 1;
-        wanted.value = Math.min(last, Math.max(0, index.peek() + step));
-        scrollTo(0, 0);
-      };
-      // The projector page switches sections by changing the URL fragment.
-      const follow = (): void => {
-        hash.value = location.hash;
-        wanted.value = null;
-        scrollTo(0, 0);
-      };
-      addEventListener("keydown", onKeyDown, { capture: true, signal });
-      addEventListener("hashchange", follow, { signal });
-      signal.addEventListener("abort", () => delete document.documentElement.dataset["presenting"]);
-    },
-    [sections],
-  );
-  return isPresenting() ? (sections.value[index.value]?.cells ?? null) : null;
-}
-
-/** Whether the anchor names one of these cells, as `#lab:text-ask-agree` does for a question. */
-const isIn = (cells: readonly CellModel[], named: string | null): boolean =>
-  cells.some(({ id }) => named === `lab:text-${id}`);

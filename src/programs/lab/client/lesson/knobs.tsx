@@ -2,13 +2,13 @@ import { useComputed } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { type Knob, type KnobValue, formatKnob, valueOf } from "../../../../course/figures/index.ts";
 import type { CodeCellModel } from "../model/cell.ts";
+import type { KnobRuns } from "../model/knob-runs.ts";
 import { shownOutputs } from "../model/stored.ts";
 import { knobsIn } from "../outputs/parse.ts";
 import { Button } from "../ui/controls.tsx";
-import type { CellProps } from "./cell-actions.tsx";
 
 /** The cell's knobs: sliders, switches and menus that rerun it with other values. */
-export function Knobs({ cell, model }: CellProps<CodeCellModel>) {
+export function Knobs({ cell, knobRuns }: { readonly cell: CodeCellModel; readonly knobRuns: KnobRuns }) {
   const knobs = useComputed(() => knobsIn(shownOutputs(cell))).value;
   const overrides = cell.overrides.value;
   const problem = overrides?.problem ?? null;
@@ -25,7 +25,7 @@ export function Knobs({ cell, model }: CellProps<CodeCellModel>) {
     return () => observer.disconnect();
   }, [isShown]);
   if (!isShown) return null;
-  const prepare = () => void model.knobRuns.prepare(cell);
+  const prepare = () => void knobRuns.prepare(cell);
   return (
     <div
       class="knobs"
@@ -40,11 +40,11 @@ export function Knobs({ cell, model }: CellProps<CodeCellModel>) {
           key={knob.label}
           knob={knob}
           value={valueOf(knob, overrides?.knobs ?? {})}
-          turn={(value) => void model.knobRuns.turn(cell, knob.label, value)}
+          turn={(value) => void knobRuns.turn(cell, knob.label, value)}
         />
       ))}
       {overrides !== null && (
-        <Button class="quiet" onClick={() => model.knobRuns.reset(cell)}>
+        <Button class="quiet" onClick={() => knobRuns.reset(cell)}>
           Reset values
         </Button>
       )}

@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useState, useMemo, useRef } from "preact/ho
 import type { Heading } from "../../../../notebook/ipynb/browser.ts";
 import type { PageHost } from "../../host/host.ts";
 import type { Course, Lesson, LessonSummary } from "../../host/lessons.ts";
-import { lessonUrl } from "../address.ts";
+import { lessonUrl, locationUrl } from "../address.ts";
 import { Header, Exercises, LanguageSwitch } from "../ui/header.tsx";
 import { useHost, LoadError, LoadingIndicator, useLoaded, ResetCopy } from "../ui/loading.tsx";
 import { earlierWorkId, isOriginHeading } from "../../shared/earlier-work.ts";
@@ -14,7 +14,7 @@ import { runOwnSolution } from "./own-solution.ts";
 import { computed, signal, type Signal } from "@preact/signals";
 import { translate } from "../ui/reading-language.ts";
 import { Link, Button } from "../ui/controls.tsx";
-import { useReadingPosition, useAutoHidingBars } from "../ui/reading-position.ts";
+import { currentLocation, useReadingPosition, useAutoHidingBars } from "../ui/reading-position.ts";
 import { lessonNumber, lessonsOnPath, neighboursOf } from "../../shared/paths.ts";
 import type { CellModel } from "../model/cell.ts";
 import { useSettling } from "../question/settling.ts";
@@ -22,7 +22,7 @@ import { useSpoilers, type Spoilers } from "../question/spoilers.ts";
 import { useStoredOutputs } from "./stored-outputs.ts";
 import { CellView, useAllDrawn, useFigureCells, useFirstCells, useHasTabbed } from "./cell-view.tsx";
 import { CommandList, useCommands } from "./command-list.tsx";
-import { Contents, TimeLeft, useReading, useSections, useSlide } from "./contents.tsx";
+import { Contents, TimeLeft, useReading, useSections } from "./contents.tsx";
 import { FindBar, Find } from "./find-bar.tsx";
 import { cellInWindow, select } from "./focus.ts";
 import { outlineOf, type Outline } from "./prose.ts";
@@ -130,7 +130,6 @@ function LessonView({ model, course }: Props) {
   const exercises = lessons.find(({ slug }) => slug === model.slug)?.exercises;
   const sections = useSections(model, exercises);
   useReading(model, sections);
-  const slide = useSlide(sections);
   useAutoHidingBars();
   useSettling(model);
   const { find, isListOpen } = useMemo(
@@ -157,7 +156,7 @@ function LessonView({ model, course }: Props) {
           {tools.value && <Toolbar model={model} isListOpen={isListOpen} />}
           {model.hasHinglish && <LanguageSwitch corrections={`notebooks/hinglish/${model.slug}.md`} />}
           <Notices model={model} />
-          {(slide ?? cells).map((cell) => (
+          {cells.map((cell) => (
             <CellView
               key={cell.id}
               cell={cell}
@@ -169,7 +168,7 @@ function LessonView({ model, course }: Props) {
               isUrgent={hasTabbed || firstCells.has(cell)}
             />
           ))}
-          {!model.isOwn && !slide && <LessonEnd {...{ model, course, sections, headings }} />}
+          {!model.isOwn && <LessonEnd {...{ model, course, sections, headings }} />}
         </main>
       </div>
     </div>
@@ -220,8 +219,20 @@ function LessonHeader({ model, sections, tools }: HeaderProps) {
       <span class="pill kernel" data-status={status}>
         {kernelLabels[status]}
       </span>
+      <PresentLink slug={model.slug} />
       <ToolsButton isOpen={tools} />
     </Header>
+  );
+}
+
+/** Opens the slides at the section that is being read. */
+function PresentLink({ slug }: { readonly slug: string }) {
+  const here = currentLocation.value;
+  const section = here?.slug === slug ? here.section : "";
+  return (
+    <a class="button quiet present" href={locationUrl({ kind: "lesson", slug, section }, "present")}>
+      Present
+    </a>
   );
 }
 

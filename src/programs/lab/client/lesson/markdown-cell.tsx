@@ -117,12 +117,9 @@ function QuestionView({
       lang={cell.shown.value === cell.source.value ? undefined : hinglish}
       question={{ ...shown, choices, right: question.right }}
       chosen={question.choices.indexOf(answer?.choice ?? cell.choice.value ?? "")}
-      choose={(index) => {
-        model.choose(cell, question.choices[index]!);
-        if (!vote) return;
-        commit(model, cell);
-        vote(question.choices[index]!);
-      }}
+      choose={(index) =>
+        vote ? vote(question.choices[index]!) : model.choose(cell, question.choices[index]!)
+      }
       isAnswered={isHeld ? vote === null : answer !== null}
       isSettled={answer?.isSettled === true && !isHeld}
       commit={isHeld ? null : () => commit(model, cell)}

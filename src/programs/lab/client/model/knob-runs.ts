@@ -1,3 +1,4 @@
+import { signal } from "@preact/signals";
 import { type KnobValue, diagramMime, type Diagram } from "../../../../course/figures/index.ts";
 import type { Change } from "../../../../engine/sim/index.ts";
 import type { CellMessage, CellOutcome, CellRun, RunReply, RunRequest } from "../../host/kernel.ts";
@@ -14,6 +15,8 @@ const noOverrides: CellOverrides = { knobs: {}, changes: [], outputs: null, prob
 export class KnobRuns {
   readonly #cells: () => readonly CodeCellModel[];
   readonly #runner = new KnobWorker();
+  /** How many changes have yet to show their result. */
+  readonly pending = signal(0);
 
   constructor(cells: () => readonly CodeCellModel[]) {
     this.#cells = cells;
@@ -43,7 +46,9 @@ export class KnobRuns {
 
   async #show(cell: CodeCellModel, overrides: CellOverrides): Promise<void> {
     cell.overrides.value = overrides;
+    this.pending.value++;
     const outcome = await this.#run(cell, overrides);
+    this.pending.value--;
     const current = cell.overrides.peek();
     // The run was superseded, or the kernel has rerun the cell in the meantime.
     if (outcome === null || current === null) return;

@@ -5,6 +5,7 @@ import {
   fingerprints,
   findDependencies,
   findOverwritten,
+  usesExercise,
   withDependents,
 } from "../../shared/needed-cells.ts";
 import type { Language } from "../../host/kernel.ts";
@@ -37,7 +38,7 @@ export class Staleness {
       cell.run.peek().kind === "finished" ||
       cell.storedCaveat.peek() !== null ||
       isLearnersCode(cell) ||
-      usesExercise(cell);
+      usesExercise(cell.source.peek());
     if (this.#cells().some(mayBeStale)) this.update();
   }
 
@@ -54,7 +55,7 @@ export class Staleness {
     const failed = new Set(cells.filter((cell) => cell.run.peek().kind === "finished" && hasFailed(cell)));
     const texts = cells.map(withTexts);
     const edited = withDependents(texts, ({ cell }) => isLearnersCode(cell));
-    const personal = withDependents(texts, ({ cell }) => usesExercise(cell));
+    const personal = withDependents(texts, ({ cell }) => usesExercise(cell.source.peek()));
     for (const text of texts) {
       text.cell.dependencyFailed.value =
         failed.size > 0 && findDependencies(texts, text).some(({ cell }) => failed.has(cell));
@@ -148,9 +149,6 @@ const differsFromLesson = ({ source, lessonText }: CodeCellModel): boolean =>
 /** Whether the cell has code that the learner wrote or is asked to write, or judges such code. */
 const isLearnersCode = (cell: CodeCellModel): boolean =>
   cell.isExercise || cell.task === "check" || differsFromLesson(cell);
-
-/** Whether the cell loads the learner's solution to an exercise, or else the course's. */
-const usesExercise = ({ source }: CodeCellModel): boolean => /\bown(?:Module|Ledger)\b/.test(source.peek());
 
 const textOf = ({ source }: CodeCellModel) => ({ source: source.peek() });
 

@@ -57,7 +57,7 @@ interface Parts {
   readonly playbacks: readonly Playback[];
 }
 
-function withoutPlayers(html: string): Parts {
+export function withoutPlayers(html: string): Parts {
   // A template's content is inert: it runs no scripts and loads nothing.
   const template = document.createElement("template");
   template.innerHTML = html;

@@ -152,11 +152,13 @@ export class LiveDiagram {
       this.#tip.replaceChildren(head, ...rest.map(row));
       this.#tip.hidden = first === "";
     }
-    const frame = this.#frame.getBoundingClientRect();
+    const box = this.#frame.getBoundingClientRect();
+    // A slide is scaled.
+    const scale = box.width / this.#frame.offsetWidth;
+    const [x, y] = [(clientX - box.left) / scale, (clientY - box.top) / scale];
     const { offsetWidth, offsetHeight } = this.#tip;
-    const left = Math.max(4, Math.min(clientX - frame.left + 14, frame.width - offsetWidth - 6));
-    const below = clientY - frame.top + 16;
-    const top = below + offsetHeight > frame.height ? clientY - frame.top - offsetHeight - 12 : below;
+    const left = Math.max(4, Math.min(x + 14, box.width / scale - offsetWidth - 6));
+    const top = y + 16 + offsetHeight > box.height / scale ? y - offsetHeight - 12 : y + 16;
     this.#tip.style.left = `${left + this.#frame.scrollLeft}px`;
     this.#tip.style.top = `${Math.max(4, top)}px`;
   }

@@ -14,8 +14,14 @@ interface Figure {
   readonly config?: Partial<Config>;
 }
 
+interface PlotlyFigureProps {
+  readonly figure: unknown;
+  /** A size that replaces the figure's own. */
+  readonly size?: { readonly width: number; readonly height: number };
+}
+
 /** A Plotly figure that follows the page's theme and width. */
-export function PlotlyFigure({ figure }: { readonly figure: unknown }) {
+export function PlotlyFigure({ figure, size }: PlotlyFigureProps) {
   const host = useRef<HTMLDivElement>(null);
   const isDrawn = useRef(false);
   const [problem, setProblem] = useState<string | null>(null);
@@ -30,7 +36,7 @@ export function PlotlyFigure({ figure }: { readonly figure: unknown }) {
     if (!element) return;
     const settings = {
       ...config,
-      responsive: true,
+      responsive: size === undefined,
       displaylogo: false,
       showSendToCloud: false,
       ...(isTouchScreen && { displayModeBar: false }),
@@ -38,17 +44,19 @@ export function PlotlyFigure({ figure }: { readonly figure: unknown }) {
     let isCurrent = true;
     const draw = async () => {
       // Loading Plotly and drawing a chart each block the page for about 200 ms, or longer on a slow machine.
-      if (!isDrawn.current && !isOnPaper) await whenWanted(element);
+      if (!isDrawn.current && !isOnPaper && !size) await whenWanted(element);
       const plotly = await loadPlotly();
       if (!isCurrent) return;
       // Plotly mutates its arguments, and the outputs are saved with the notebook.
       const own = withTitleObjects(structuredClone({ data, layout }));
       isDrawn.current = true;
       const { xaxis = {} } = own.layout;
-      const width = isOnPaper ? Math.min(layout.width ?? Infinity, paperWidthPx) : element.clientWidth;
+      const width =
+        size?.width ?? (isOnPaper ? Math.min(layout.width ?? Infinity, paperWidthPx) : element.clientWidth);
       const fitted = {
         ...own.layout,
         ...(isOnPaper && { width }),
+        ...(size && { ...size, autosize: false }),
         xaxis: hideOverlappingTicks(xaxis, width - plotMarginPx),
       };
       await plotly.react(element, own.data, themed(fitted, isDark), settings);
@@ -65,9 +73,9 @@ export function PlotlyFigure({ figure }: { readonly figure: unknown }) {
     <>
       {problem !== null && <div class="plain">The figure could not be drawn: {problem}</div>}
       <div
-        class={layout.height === undefined ? "figure" : "figure own-height"}
+        class={(size ?? layout).height === undefined ? "figure" : "figure own-height"}
         // Reserve the height, so that the text below does not move when the chart is drawn.
-        style={{ minHeight: `${layout.height ?? 0}px` }}
+        style={{ minHeight: `${(size ?? layout).height ?? 0}px` }}
         ref={host}
         role="figure"
         aria-busy={isBusy && problem === null}
@@ -102,7 +110,7 @@ async function whenWanted(element: Element): Promise<void> {
 let isLoaded = false;
 
 /** Loads Plotly's prebuilt script, which sets a global. The cartesian build has the same API as the full one. */
-async function loadPlotly(): Promise<typeof Plotly> {
+export async function loadPlotly(): Promise<typeof Plotly> {
   // Even a repeated import may take longer than printing waits.
   if (!isLoaded) await import(/* @vite-ignore */ plotlyAddress);
   isLoaded = true;

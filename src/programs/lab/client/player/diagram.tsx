@@ -18,6 +18,7 @@ type DiagramProps = Pick<Position, "playback" | "walk" | "time" | "go"> &
   Partial<Pick<Position, "answered" | "isPlaying">> & {
     readonly reveal?: Position["reveal"];
     readonly isCompact?: boolean;
+    readonly height?: number;
   };
 
 export function Diagram({
@@ -28,6 +29,7 @@ export function Diagram({
   reveal,
   isPlaying = false,
   isCompact,
+  height,
   go,
 }: DiagramProps) {
   const { moves } = walk;
@@ -36,7 +38,7 @@ export function Diagram({
   const moment = failingMoment(playback, moves) ?? reveal;
   const isAsking = walk.end.question !== undefined;
   const { names, lanes, nowAt } = drawSteps(
-    { playback, moves, isAsking, step: time, answered, isPlaying, isCompact, moment },
+    { playback, moves, isAsking, step: time, answered, isPlaying, isCompact, height, moment },
     width,
   );
   useEffect(() => {

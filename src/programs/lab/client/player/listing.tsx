@@ -18,22 +18,25 @@ export function ListingView({ listing, ...position }: Position & { readonly list
       )}
       {/* All steps share one cell of a grid, so that the controls below stay in place. */}
       <div class="handlers">
-        {steps.map(({ ran, remark }, index) => (
-          <div key={index} class="handler" aria-hidden={index !== step - 1}>
-            {remark && <p class="soft">{remark}</p>}
-            {ran.map(([name, reached]) => (
-              <Code
-                key={name}
-                {...listing.methods.find((one) => one.name === name)!}
-                {...{ reached, listing }}
-              />
-            ))}
-          </div>
+        {steps.map((handled, index) => (
+          <Handler key={index} {...handled} listing={listing} isHidden={index !== step - 1} />
         ))}
       </div>
     </div>
   );
 }
+
+type HandlerProps = Listing["steps"][number] & { readonly listing: Listing; readonly isHidden?: boolean };
+
+/** The methods that one step has run. */
+export const Handler = ({ ran, remark, listing, isHidden = false }: HandlerProps) => (
+  <div class="handler" aria-hidden={isHidden}>
+    {remark && <p class="soft">{remark}</p>}
+    {ran.map(([name, reached]) => (
+      <Code key={name} {...listing.methods.find((one) => one.name === name)!} {...{ reached, listing }} />
+    ))}
+  </div>
+);
 
 interface CodeProps extends Method {
   readonly reached: readonly number[];

@@ -74,6 +74,27 @@ export function gradeOf({ grade, verdict }: Ending, answers: readonly Answer[]):
   return isMet ? "met" : "missed";
 }
 
+/** The answers that meet a game's goal, preferring the protocol's. If no answers do, these are the protocol's. */
+export function winningAnswers(playback: Playback): readonly number[] {
+  const endings = (given: readonly number[]): readonly { given: readonly number[]; isMet: boolean }[] => {
+    const choices = choicesFrom(playback, given);
+    const walk = walkThrough(playback, choices);
+    const { question, moves, ending } = walk.end;
+    if (question === undefined)
+      return [
+        {
+          given,
+          isMet: ending !== undefined && gradeOf(ending, answersIn(playback, walk, choices)) === "met",
+        },
+      ];
+    return [...moves.keys()]
+      .toSorted((a, b) => Number(moves[b]!.isRule === true) - Number(moves[a]!.isRule === true))
+      .flatMap((answer) => endings([...given, answer]));
+  };
+  const all = endings([]);
+  return (all.find(({ isMet }) => isMet) ?? all[0]!).given;
+}
+
 /** The rule behind the last answer of a game with a goal. The ending has judged the answer, so this adds no blame. */
 export function ruleOfGoal(answers: readonly Answer[], ending: Ending | undefined): string {
   const { rule } = answers.at(-1)!.asked;

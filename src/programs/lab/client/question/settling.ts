@@ -43,6 +43,21 @@ export function commit(model: Pick<LessonModel, "answer">, cell: ProseCellModel)
  */
 export function useSettling(model: LessonModel): void {
   useEffect(() => settleAnswers(model), [model]);
+  useEffect(() => roomVote.subscribe((vote) => adoptVote(model, vote)), [model]);
+}
+
+/** A vote in a poll is also the learner's answer in the lesson. */
+function adoptVote(model: LessonModel, vote: typeof roomVote.value): void {
+  const cell = model.cells.peek().find(({ id }) => id === vote?.cell);
+  if (
+    vote?.lesson !== model.slug ||
+    !cell ||
+    cell.kind === "code" ||
+    cell.answer.peek()?.choice === vote.choice
+  )
+    return;
+  model.choose(cell, vote.choice);
+  commit(model, cell);
 }
 
 type Asked = Pick<LessonModel, "cells" | "answer">;
@@ -92,3 +107,10 @@ interface HeldQuestion {
 
 /** Null outside of workshops. */
 export const heldQuestion = signal<HeldQuestion | null>(null);
+
+/** The latest vote in a poll. It can be cast in the room's bar or in the lesson, and both show it. */
+export const roomVote = signal<{
+  readonly lesson: string;
+  readonly cell: string;
+  readonly choice: string;
+} | null>(null);

@@ -1,7 +1,6 @@
 /** The end of "Beat the checker": the checker gives up, and the learner's rules meet the chamber of 227. */
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { chamberStyle, drawSeats } from "../../../../course/figures/chamber/index.ts";
 import { drawThumbnail } from "../../../../course/figures/sheet/index.ts";
 import {
   chamberQuestion,
@@ -10,12 +9,12 @@ import {
   type Meeting,
 } from "../../../../course/repair/finale/index.ts";
 import { openingLevel, rounds, type Table } from "../../../../course/repair/index.ts";
-import { formatList } from "../../../../text/index.ts";
 import type { SavedRepair } from "../../shared/level-results.ts";
 import type { LevelProps } from "../board/props.ts";
 import { SheetSvg } from "../player/sheet-svg.tsx";
 import { prefersReducedMotion } from "../stage/motion.ts";
 import { checker } from "./art.ts";
+import { Chamber, plans } from "./chamber.tsx";
 import { Choose } from "./choose.tsx";
 import { Art } from "./first-screen.tsx";
 import { Program } from "./program.tsx";
@@ -30,8 +29,6 @@ export interface FinaleProps extends Pick<LevelProps, "next"> {
   readonly isFresh: boolean;
   readonly onChange: (repairs: readonly SavedRepair[]) => void;
 }
-
-const plans = ["drains", "pumps"];
 
 export function Finale({ repairs, isFresh, next, onChange }: FinaleProps) {
   const [isSearching, setIsSearching] = useState(isFresh);
@@ -225,19 +222,5 @@ function Won({
         {restart}
       </p>
     </Screen>
-  );
-}
-
-function Chamber({ meeting, children }: { readonly meeting: Meeting; readonly children: ComponentChildren }) {
-  const { votes, signed } = meeting;
-  const counts = plans.map((plan) => `${votes.filter((vote) => vote === plan).length} vote for the ${plan}`);
-  const result = signed.length === 0 ? "Nothing is signed" : `The ${signed.join(" and the ")} are signed`;
-  return (
-    <div class="chamber" role="status">
-      <style>{chamberStyle}</style>
-      <p class="spoken">{`Of ${votes.length} seats, ${formatList(counts)}. ${result}.`}</p>
-      <SheetSvg {...useMemo(() => drawSeats({ ...meeting, values: plans }), [meeting])} />
-      <p>{children}</p>
-    </div>
   );
 }

@@ -181,7 +181,7 @@ function RoomLocation({
   }
   if (present === null || isAt(present)) return null;
   return (
-    <span>
+    <span class="room-place">
       The class is at <Link to={locationUrl(present)}>{present.title}</Link>
     </span>
   );

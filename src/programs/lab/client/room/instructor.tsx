@@ -9,11 +9,13 @@ import {
   Needs,
   type InstructorProps,
   Release,
+  Rounds,
   PlanSteps,
   type PlanProps,
   CommonMistakes,
   Locations,
 } from "./instructor/panels.tsx";
+import { Lecture, startLecture } from "./instructor/lecture.tsx";
 import { People } from "./instructor/people.tsx";
 import { QuestionPanel } from "./instructor/question.tsx";
 import { MoveButton, downloadResults, instructor, move } from "./instructor/moves.tsx";
@@ -26,6 +28,7 @@ import "../style/base.css";
 import "../style/code.css";
 import "../style/room.css";
 import "../style/instructor.css";
+import "../style/deck.css";
 
 /** The instructor's dashboard. */
 function InstructorPage() {
@@ -44,6 +47,8 @@ function InstructorPage() {
           {view.isOver && <End />}
           {view.plan && !view.isOver && <CurrentStep view={view} plan={view.plan} />}
           {!view.plan && <Progress view={view} />}
+          <Rounds view={view} />
+          <Lecture view={view} />
           {!view.isOver && view.plan?.steps[view.plan.at]?.cluster && (
             <GamePanel key={view.plan.at} step={view.plan.at} roomKey={instructor.key} />
           )}
@@ -210,4 +215,5 @@ function Timer({ view }: InstructorProps) {
 
 document.getElementById("lab:text")?.remove();
 preserveClicks();
+startLecture();
 render(<InstructorPage />, document.getElementById("lab:page")!);

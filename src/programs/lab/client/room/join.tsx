@@ -4,14 +4,11 @@ import { navigate, Button } from "../ui/controls.tsx";
 import type { Member } from "./member.ts";
 import { formValues } from "./widgets.tsx";
 
-/** Whether the page is embedded in the projector, where there is nobody to join. */
-const isPresented = (): boolean => new URLSearchParams(location.search).has("present");
-
 /**
  * Prompts a visitor to join, which needs only a name after scanning the QR code. They may also read without joining.
  */
 export function Join({ member }: { readonly member: Member }) {
-  const [isDismissed, setIsDismissed] = useState(isPresented);
+  const [isDismissed, setIsDismissed] = useState(false);
   if (isDismissed) {
     return (
       <aside class="room-bar" aria-label="Workshop">

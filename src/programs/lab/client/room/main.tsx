@@ -1,9 +1,10 @@
 import { effect, untracked } from "@preact/signals";
 import { render } from "preact";
 import { levels } from "../../../../course/board/index.ts";
+import { openingLevel } from "../../../../course/repair/index.ts";
 import type { PageHost } from "../../host/host.ts";
 import type { ExerciseSummary, LessonCell } from "../../host/lessons.ts";
-import { locationUrl, exerciseUrl, homeUrl } from "../address.ts";
+import { locationUrl, exerciseUrl, homeUrl, isPresenting } from "../address.ts";
 import { Lobby, WardPage } from "../evening/in-room.tsx";
 import { heldQuestion } from "../question/settling.ts";
 import { startSite } from "../site/start-site.ts";
@@ -15,53 +16,66 @@ import { useHost, useLoaded, BarePage } from "../ui/loading.tsx";
 import { currentLocation } from "../ui/reading-position.ts";
 import { RoomBar } from "./bar.tsx";
 import { Member } from "./member.ts";
+import { vote } from "./question.tsx";
 import { SharedWork } from "./shared-work.ts";
 import "../style/room.css";
 
-/** The entry point for participants: the static course site, connected to the workshop room. */
-const member = new Member();
-const work = new SharedWork(member, siteHost.work);
-const host = inRoom(siteHost, member, work);
-
-startSite(host, gateOf(member));
-
-const gameRoot = document.body.appendChild(document.createElement("div"));
-effect(() => {
-  const step = member.view.value?.clusterStep;
-  const lobby = member.view.value?.isInLobby ? <Lobby /> : null;
-  render(step === undefined ? lobby : <WardPage key={step} step={step} roomKey={member.key} />, gameRoot);
-});
-
-const bar = document.createElement("div");
-document.body.append(bar);
-render(<RoomBar member={member} work={work} host={host} />, bar);
-
 /** Debounces location reports, since scrolling passes through many sections. */
 const debounceMs = 2_000;
-let reportTimer: ReturnType<typeof setTimeout> | undefined;
-effect(() => {
-  const place = currentLocation.value;
-  clearTimeout(reportTimer);
-  if (place !== null) reportTimer = setTimeout(() => member.report({ kind: "moved", place }), debounceMs);
-});
-effect(() => {
-  // Pull changes made on other devices. If that fails, keep the local copy and retry on the next update.
-  if (member.view.value !== null) work.pull().catch(() => undefined);
-});
-effect(() => {
-  const asked = member.view.value?.question;
-  if (!asked || asked.isRightShown) {
-    heldQuestion.value = null;
-    return;
-  }
-  const { lesson, question } = asked;
-  heldQuestion.value = {
-    cell: question,
-    choose: asked.isOpen ? (choice) => member.report({ kind: "chose", lesson, question, choice }) : null,
-  };
-});
-if (member.code !== null && member.hasJoined.value) {
-  // Scanning the QR code again takes a participant to the class's current position.
+/** The delay before prefetching the code of the other pages, so that they still open if the server goes down. */
+const prefetchDelayMs = 3_000;
+
+// The entry point for participants: the static course site, connected to the room. Slides have nobody to connect.
+if (isPresenting()) startSite(siteHost);
+else enterRoom(new Member());
+
+function enterRoom(member: Member): void {
+  const work = new SharedWork(member, siteHost.work);
+  const host = inRoom(siteHost, member, work);
+  startSite(host, gateOf(member));
+  const gameRoot = document.body.appendChild(document.createElement("div"));
+  effect(() => {
+    const step = member.view.value?.clusterStep;
+    const lobby = member.view.value?.isInLobby ? <Lobby /> : null;
+    render(step === undefined ? lobby : <WardPage key={step} step={step} roomKey={member.key} />, gameRoot);
+  });
+  render(
+    <RoomBar member={member} work={work} host={host} />,
+    document.body.appendChild(document.createElement("div")),
+  );
+  effect(() => {
+    // Pull changes made on other devices. If that fails, keep the local copy and retry on the next update.
+    if (member.view.value !== null) work.pull().catch(() => undefined);
+  });
+  reportLocations(member);
+  holdQuestions(member);
+  if (member.code !== null && member.hasJoined.value) rejoinClass(member);
+  setTimeout(prefetch, prefetchDelayMs);
+  void member.follow();
+  void member.send();
+}
+
+function reportLocations(member: Member): void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  effect(() => {
+    const place = currentLocation.value;
+    clearTimeout(timer);
+    if (place !== null) timer = setTimeout(() => member.report({ kind: "moved", place }), debounceMs);
+  });
+}
+
+function holdQuestions(member: Member): void {
+  effect(() => {
+    const asked = member.view.value?.question;
+    heldQuestion.value =
+      asked && !asked.isRightShown
+        ? { cell: asked.question, choose: asked.isOpen ? (choice) => vote(member, asked, choice) : null }
+        : null;
+  });
+}
+
+/** Scanning the QR code again takes a participant to the class's current position. */
+function rejoinClass(member: Member): void {
   const stop = effect(() => {
     const place = member.view.value?.present;
     if (!place) return;
@@ -69,9 +83,8 @@ if (member.code !== null && member.hasJoined.value) {
     queueMicrotask(() => stop());
   });
 }
-/** The delay before prefetching the code of the other pages, so that they still open if the server goes down. */
-const prefetchDelayMs = 3_000;
-setTimeout(() => {
+
+function prefetch(): void {
   const others = [
     import("../lesson/lesson-page.tsx"),
     import("../exercise/exercise-page.tsx"),
@@ -84,9 +97,7 @@ setTimeout(() => {
   ];
   // Ignore failures here. They are reported when the page in question is opened.
   void Promise.allSettled(others).then(() => performance.mark("prefetched"));
-}, prefetchDelayMs);
-void member.follow();
-void member.send();
+}
 
 /** Shows a placeholder for an exercise until the instructor releases it. */
 function gateOf(member: Member): Gate {
@@ -139,6 +150,7 @@ function ClosedExercise({ slug, member }: { readonly slug: string; readonly memb
 /** Wraps the site's host so that it also reports the participant's activity and syncs their work. */
 function inRoom(host: PageHost, member: Member, work: SharedWork): PageHost {
   const reported = new Set<string>();
+  let reportedRound = 0;
   const reportAnswers = (lesson: string, cells: readonly LessonCell[]): void => {
     for (const cell of cells) {
       const answer = cell.kind === "code" ? undefined : cell.answer;
@@ -162,7 +174,13 @@ function inRoom(host: PageHost, member: Member, work: SharedWork): PageHost {
     keepCells: async (slug, cells) => thenSync(host.keepCells(slug, cells)),
     resetLesson: async (slug) => thenSync(host.resetLesson(slug)),
     noteRecall: async (note) => thenSync(host.noteRecall(note)),
-    saveLevels: async (levels) => thenSync(host.saveLevels(levels)),
+    async saveLevels(results) {
+      const opening = results[openingLevel];
+      const round = (opening?.repairs?.length ?? 0) + 1;
+      if (opening && round !== reportedRound)
+        member.report({ kind: "reached", round: (reportedRound = round) });
+      return thenSync(host.saveLevels(results));
+    },
     saveSolution: async (slug, text, revision) => thenSync(host.saveSolution(slug, text, revision)),
     keepAttempt: async (slug, text) => thenSync(host.keepAttempt(slug, text)),
     async check(slug, options) {

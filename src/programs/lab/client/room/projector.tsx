@@ -1,10 +1,15 @@
+import { signal } from "@preact/signals";
 import { render } from "preact";
 import type { ProjectorView, QuestionSummary } from "../../host/room.ts";
 import { locationUrl, exerciseUrl } from "../address.ts";
 import { ReadOnlyCode } from "../editor/read-only-code.tsx";
 import { GameOnProjector } from "../evening/in-room.tsx";
-import { Chart, Choice, Marked, ResumeTime, TimeLeft } from "./widgets.tsx";
-import { follow, HowToJoin, QrCode } from "./parts.tsx";
+import { OnScreen } from "../deck/canvas.tsx";
+import { joinScreen } from "../deck/channel.ts";
+import { keyHandler } from "../deck/keys.ts";
+import { Poll } from "../deck/poll.tsx";
+import { Choice, Marked, ResumeTime, TimeLeft } from "./widgets.tsx";
+import { follow, HowToJoin } from "./parts.tsx";
 import "@fontsource-variable/source-serif-4/opsz.css";
 import "@fontsource-variable/source-sans-3/wght.css";
 import "@fontsource-variable/jetbrains-mono/wght.css";
@@ -13,45 +18,46 @@ import "../style/base.css";
 import "../style/code.css";
 import "../style/room.css";
 import "../style/instructor.css";
+import "../style/deck.css";
 
 /** The projector page follows the instructor automatically. Its key grants access to nothing else. */
 const { key, view, problem } = follow<ProjectorView>("projector", "/room/projector", 250);
 
+const isBlank = signal(false);
+const { post, send } = joinScreen((message) => {
+  if (message.kind === "instructor" && message.isOpen) post({ kind: "screen", isOpen: true });
+  if (message.kind === "turn") isBlank.value = message.command.kind === "blank" && !isBlank.value;
+});
+addEventListener("keydown", keyHandler(send));
+addEventListener("pagehide", () => post({ kind: "screen", isOpen: false }));
+
 function Page() {
   const { value } = view;
   return (
-    <div class="instructor projector">
+    <div class="instructor projector" data-blank={isBlank}>
       {problem.value !== null && (
         <p role="alert" class="trouble">
           {problem.value}
         </p>
       )}
-      {value && <ProjectorHeader view={value} />}
       {value && <Stage view={value} />}
+      {value && <Footer view={value} />}
     </div>
   );
 }
 
 /** Shows the timer, and how to join for latecomers. */
-function ProjectorHeader({ view }: { readonly view: ProjectorView }) {
-  const { room: name, address, code, link, left, present, place, solved } = view;
-  return (
-    <header class="top">
-      <QrCode link={link} />
-      <span>
-        <strong>{name}</strong>
-        <br />
-        {address} <span class="code">{code}</span>
-      </span>
-      <span class="tools">
-        {present} here{place?.kind === "exercise" && `, ${solved} solved`}
-        <TimeLeft left={left} />
-      </span>
-    </header>
-  );
-}
+const Footer = ({ view: { address, code, left, present } }: { readonly view: ProjectorView }) => (
+  <footer>
+    <span>
+      {address.replace(/^http:\/\/|\/$/g, "")} <span class="code">{code}</span>
+    </span>
+    <span>{present} here</span>
+    <TimeLeft left={left} />
+  </footer>
+);
 
-/** Shows the current step or an overlay. The lesson stays mounted while hidden, so that its outputs are preserved. */
+/** Shows the current step or an overlay. The slides stay mounted below an overlay, so that they keep their place. */
 function Stage({ view }: { readonly view: ProjectorView }) {
   const { place } = view;
   const overlay = overlayOf(view);
@@ -59,7 +65,7 @@ function Stage({ view }: { readonly view: ProjectorView }) {
   return (
     <>
       {overlay ?? <h1 class="visually-hidden">{place.title}</h1>}
-      <iframe title={place.title} src={locationUrl(place, "present")} hidden={overlay !== null} />
+      <iframe title={place.title} src={locationUrl(place, "present")} data-covered={overlay !== null} />
     </>
   );
 }
@@ -93,30 +99,35 @@ function overlayOf(view: ProjectorView) {
 }
 
 function Question({ question, present }: { readonly question: QuestionSummary; readonly present: number }) {
-  const { own, text, choices, offered, answered, isOpen } = question;
+  const { own, text, choices, offered, answered, isOpen, average } = question;
+  const shown = choices ?? offered.map((choice) => ({ choice, count: undefined, isRight: false }));
+  const count = `${answered} of ${Math.max(present, answered)} have answered.`;
   return (
-    <main>
-      <h1>{own ? text : <Marked text={text} />}</h1>
-      {choices ? (
-        <Chart question={question} />
-      ) : (
-        <>
-          <ul class="offered">
-            {offered.map((choice) => (
-              <li key={choice}>
-                <Choice own={own} choice={choice} />
-              </li>
-            ))}
-          </ul>
-          <p role="status">
-            {isOpen ? "Answer on your own page." : "The question is closed."} {answered} of{" "}
-            {Math.max(present, answered)} have answered.
-          </p>
-        </>
-      )}
-    </main>
+    <OnScreen>
+      <div class="slide" role="main">
+        <div class="slide-body">
+          <Poll
+            question={own ? text : <Marked text={text} />}
+            choices={shown
+              .slice(0, maxRows)
+              .map((row) => ({ ...row, label: <Choice own={own} choice={row.choice} /> }))}
+          >
+            <p role="status" class="lead">
+              {choices === null &&
+                `${isOpen ? "Answer on your own page." : "The question is closed."} ${count}`}
+              {average !== null && `Average: ${average.toFixed(1)}`}
+              {shown.length > maxRows && `and ${shown.length - maxRows} more`}
+            </p>
+          </Poll>
+        </div>
+        <footer />
+      </div>
+    </OnScreen>
   );
 }
+
+/** As many as a plan's question can offer. Free text may bring more, of which the most frequent come first. */
+const maxRows = 12;
 
 /** An exercise, a break, or the time before the first step. */
 function Step({ view }: { readonly view: ProjectorView }) {
@@ -142,6 +153,9 @@ function Step({ view }: { readonly view: ProjectorView }) {
           {solved} of {Math.max(view.present, solved)} have solved it.
         </p>
       )}
+      <p>
+        <TimeLeft left={view.left} />
+      </p>
       {!place && <ResumeTime left={view.left} />}
     </main>
   );

@@ -1,6 +1,7 @@
-import { useEffect, useState } from "preact/hooks";
-import type { CustomQuestion, RoomView } from "../../host/room.ts";
+import { useState } from "preact/hooks";
+import type { AskedQuestion, CustomQuestion, RoomView } from "../../host/room.ts";
 import { lessonUrl } from "../address.ts";
+import { roomVote } from "../question/settling.ts";
 import { navigate, Button } from "../ui/controls.tsx";
 import { Choice, formValues, Marked } from "./widgets.tsx";
 import type { Member } from "./member.ts";
@@ -10,26 +11,36 @@ interface Props {
   readonly member: Member;
 }
 
-/** Shows the current poll. A lesson's question is answered in the lesson, and any other question here. */
-export function RoomQuestion({ view: { question: asked, retired, answers, answer }, member }: Props) {
+export function vote(member: Member, { lesson, question }: AskedQuestion, choice: string): void {
+  roomVote.value = { lesson, cell: question, choice };
+  member.report({ kind: "chose", lesson, question, choice });
+}
+
+/** Shows the current poll. */
+export function RoomQuestion({
+  view: { question: asked, inLesson, retired, answers, answer },
+  member,
+}: Props) {
   const [read, setRead] = useState("");
   if (asked === null) return null;
   const { lesson, question, isOpen, own } = asked;
   const key = `${lesson} ${question}`;
   if (!isOpen && read === key) return null;
-  const here = own ?? retired ?? null;
+  const ofCourse = inLesson ?? retired;
+  const here = own ?? ofCourse;
+  const cast = roomVote.value;
   return (
     <div class="room-question" data-open={isOpen}>
       <span role="status">{isOpen ? invitation(here) : "The question is closed."}</span>{" "}
       {own && <strong>{own.text}</strong>}
-      {retired && <Marked text={retired.text} />}
+      {ofCourse && isOpen && <Marked text={ofCourse.text} />}
       {here && isOpen && (
         <AnswerHere
           key={key}
           question={here}
           own={own}
-          answer={answer}
-          choose={(choice) => member.report({ kind: "chose", lesson, question, choice })}
+          answer={cast?.lesson === lesson && cast.cell === question ? cast.choice : answer}
+          choose={(choice) => vote(member, asked, choice)}
         />
       )}
       {own && isOpen && (
@@ -40,14 +51,14 @@ export function RoomQuestion({ view: { question: asked, retired, answers, answer
           {answers.map(({ choice, count }) => (
             <span key={choice} class="room-answer">
               <Choice own={own} choice={choice} /> <strong>{count}</strong>
-              {choice === retired?.right && " ✓ correct"}
+              {choice === ofCourse?.right && " ✓ correct"}
             </span>
           ))}
         </span>
       )}
-      {!here && (
+      {inLesson && (
         <Button onClick={() => navigate(`${lessonUrl(lesson)}#lab:text-${question}`)}>
-          Show the question
+          Show it in the lesson
         </Button>
       )}{" "}
       {!isOpen && (
@@ -61,27 +72,19 @@ export function RoomQuestion({ view: { question: asked, retired, answers, answer
 
 type Offered = Pick<CustomQuestion, "text" | "choices">;
 
-function invitation(question: Offered | null): string {
-  if (question === null) return "Please answer the question in the blue frame. Clicking a choice submits it.";
-  return question.choices === null ? "Answer in your own words:" : "Click a choice to submit it:";
+function invitation(question: Offered | undefined): string {
+  return question?.choices === null ? "Answer in your own words:" : "Click a choice to submit it:";
 }
 
 interface AnswerHereProps {
   readonly question: Offered;
-  /** Null for a retired question, whose choices are Markdown. */
+  /** Null for a question of the course, whose choices are Markdown. */
   readonly own: CustomQuestion | null;
-  /** The answer that the server has recorded. */
   readonly answer: string | null;
   readonly choose: (choice: string) => void;
 }
 
 function AnswerHere({ question: { text, choices }, own, answer, choose }: AnswerHereProps) {
-  const [chosen, setChosen] = useState(answer);
-  useEffect(() => setChosen((before) => before ?? answer), [answer]);
-  const submit = (choice: string) => {
-    setChosen(choice);
-    choose(choice);
-  };
   if (choices !== null) {
     return (
       <fieldset class="room-choices">
@@ -91,8 +94,8 @@ function AnswerHere({ question: { text, choices }, own, answer, choose }: Answer
             <input
               type="radio"
               name="lab:room-question"
-              checked={choice === chosen}
-              onChange={() => submit(choice)}
+              checked={choice === answer}
+              onChange={() => choose(choice)}
             />
             <Choice own={own} choice={choice} />
           </label>
@@ -102,15 +105,15 @@ function AnswerHere({ question: { text, choices }, own, answer, choose }: Answer
   }
   const send = (event: SubmitEvent) => {
     event.preventDefault();
-    submit(formValues<"words">(event).words.trim());
+    choose(formValues<"words">(event).words.trim());
   };
   return (
     <form class="hand" onSubmit={send}>
       <input name="words" aria-label={text} required maxLength={200} defaultValue={answer ?? ""} />
       <Button type="submit" class="strong">
-        {chosen === null ? "Send" : "Update"}
+        {answer === null ? "Send" : "Update"}
       </Button>
-      {chosen !== null && <span role="status">Sent: “{chosen}”</span>}
+      {answer !== null && <span role="status">Sent: “{answer}”</span>}
     </form>
   );
 }

@@ -42,10 +42,7 @@ export function Chart({ question: { choices, own, average }, beside }: ChartProp
         {choices?.map(({ choice, count, isRight }) => (
           <tr key={choice} data-right={isRight}>
             <th scope="row">
-              <span class="answer">
-                <Choice own={own} choice={choice} />
-              </span>
-              {isRight && <strong>✓ correct</strong>}
+              <Choice own={own} choice={choice} /> {isRight && <strong>✓ correct</strong>}
             </th>
             <td>
               <i style={{ width: `${(100 * count) / maxCount}%` }} data-most={count === maxCount} />

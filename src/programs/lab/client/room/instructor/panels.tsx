@@ -1,3 +1,4 @@
+import { openingTitle, rounds } from "../../../../../course/repair/index.ts";
 import type { InstructorView, InstructorCommand, PlannedStep, CommonMistake } from "../../../host/room.ts";
 import { normaliseAnswer } from "../../../shared/room-links.ts";
 import { Button } from "../../ui/controls.tsx";
@@ -144,6 +145,39 @@ export function Locations({ view: { places, plan } }: InstructorProps) {
           </li>
         ))}
       </ul>
+    </section>
+  );
+}
+
+/** How far the room has come in the opening game, while the plan is in the lesson that has it. */
+export function Rounds({ view: { participants, plan } }: InstructorProps) {
+  const isElsewhere = plan && plan.steps[plan.at]?.place?.slug.startsWith("01-") !== true;
+  if (isElsewhere || participants.every(({ round }) => round === undefined)) return null;
+  const labels = ["not started", ...rounds.map((_, index) => `in round ${index + 1}`), "finished"];
+  return (
+    <section class="card">
+      <h2>{openingTitle}</h2>
+      <div class="solvers">
+        {labels.map((label, index) => {
+          const names = participants
+            .filter(({ round = 0 }) => Math.min(round, labels.length - 1) === index)
+            .map(({ name }) => name);
+          return (
+            <details
+              key={label}
+              data-progress={
+                names.length > 0 && index > 0 ? (label === "finished" ? "solved" : "trying") : undefined
+              }
+              style={{ flexGrow: names.length }}
+            >
+              <summary>
+                {names.length} {label}
+              </summary>
+              {names.join(", ")}
+            </details>
+          );
+        })}
+      </div>
     </section>
   );
 }

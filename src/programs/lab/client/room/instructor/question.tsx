@@ -1,9 +1,10 @@
 import { useState } from "preact/hooks";
-import type { QuestionSummary, PlannedStep } from "../../../host/room.ts";
+import type { QuestionSummary } from "../../../host/room.ts";
 import { normaliseAnswer } from "../../../shared/room-links.ts";
 import { Chart, Marked, formValues } from "../widgets.tsx";
 import type { InstructorProps } from "./panels.tsx";
 import { Button } from "../../ui/controls.tsx";
+import { askMove } from "./conduct.ts";
 import { MoveButton, move } from "./moves.tsx";
 
 /**
@@ -123,11 +124,6 @@ function FreeAnswers({ question }: AnswersProps) {
     </>
   );
 }
-
-const askMove = ({ place, question, own }: PlannedStep) =>
-  question !== null && place !== null
-    ? ({ kind: "ask", lesson: place.slug, question } as const)
-    : own && ({ kind: "ask own", own } as const);
 
 /** A form for asking an ad hoc question. */
 function CustomQuestionForm() {

@@ -1,0 +1,41 @@
+import type { ComponentChildren } from "preact";
+import { letterOf } from "../../shared/deck/slide.ts";
+import { Fit } from "./canvas.tsx";
+
+interface PollChoice {
+  readonly label: ComponentChildren;
+  /** Absent until the room's votes are shown. */
+  readonly count?: number | undefined;
+  readonly isRight: boolean;
+}
+
+interface PollProps {
+  readonly question: ComponentChildren;
+  readonly choices: readonly PollChoice[];
+  readonly children?: ComponentChildren;
+}
+
+/** A question with its choices, as a slide shows it and as the projector shows the room's votes. */
+export function Poll({ question, choices, children }: PollProps) {
+  const total = Math.max(
+    1,
+    choices.reduce((sum, { count = 0 }) => sum + count, 0),
+  );
+  return (
+    <Fit max={22} class="poll">
+      <h1>{question}</h1>
+      <ol>
+        {choices.map(({ label, count, isRight }, index) => (
+          <li key={index} data-right={isRight} style={{ "--share": `${(100 * (count ?? 0)) / total}%` }}>
+            <b>{letterOf(index)}</b>
+            <span>{label}</span>
+            <strong>
+              {isRight && "✓ correct"} {count}
+            </strong>
+          </li>
+        ))}
+      </ol>
+      {children}
+    </Fit>
+  );
+}

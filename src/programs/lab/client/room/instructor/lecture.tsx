@@ -1,0 +1,156 @@
+/** Lets the instructor's page drive the projector, and shows the notes of its slide. */
+import { effect, signal } from "@preact/signals";
+import type { InstructorView } from "../../../host/room.ts";
+import { lessonNumber } from "../../../shared/paths.ts";
+import { openChannel, type Cue, type Message } from "../../deck/channel.ts";
+import { commandOf, type Command, type Direction } from "../../deck/keys.ts";
+import { Notes } from "../../deck/notes.tsx";
+import { gameKey } from "../../evening/in-room.tsx";
+import { useLoaded } from "../../ui/loading.tsx";
+import { boundsOf, moveOnOverlay, moveOnPlan, moveOnSlide, nameOfQuestion, type Asked } from "./conduct.ts";
+import { instructor, move } from "./moves.tsx";
+import type { InstructorProps } from "./panels.tsx";
+
+const hasScreen = signal(false);
+const lastCue = signal<Cue | null>(null);
+const asked = signal<Asked>([]);
+
+/** Whether the projector shows slides, or is about to. */
+const hasSlides = ({ plan, isOver }: InstructorView): boolean =>
+  !isOver && (plan ? plan.steps[plan.at]?.place?.kind === "lesson" : lastCue.value !== null);
+
+/** The projector's slide, or null while it has yet to reach the current step. */
+function cueIn(view: InstructorView): Cue | null {
+  const cue = hasSlides(view) ? lastCue.value : null;
+  const place = view.plan?.steps[view.plan.at]?.place;
+  const isThere = !place || (cue?.lesson === place.slug && ["", ...cue.headings].includes(place.section));
+  return isThere ? cue : null;
+}
+
+interface Action {
+  readonly words: string;
+  readonly act: () => void;
+}
+
+function actionFor(view: InstructorView, command: Extract<Command, { by: Direction }>): Action | null {
+  const { by, kind } = command;
+  const cue = cueIn(view);
+  const planned =
+    moveOnOverlay(view, by) ?? (cue && kind === "press" && by > 0 ? moveOnSlide(cue, asked.value) : null);
+  if (planned) return { words: planned.words, act: () => move(planned.move) };
+  if (hasSlides(view)) {
+    const bounds = boundsOf(view, asked.value);
+    if (cue === null)
+      return {
+        words: "open the slides",
+        act: () =>
+          lastCue.value?.lesson === view.plan?.steps[view.plan.at]?.place?.slug &&
+          post({ kind: "open", anchor: bounds.section }),
+      };
+    return { words: "go on with the slides", act: () => post({ kind: "turn", command, bounds }) };
+  }
+  const isGame = !view.isOver && view.plan?.steps[view.plan.at]?.cluster !== undefined;
+  return (isGame && kind === "press" ? gameKey.value(by) : null) ?? planAction(view, by);
+}
+
+function planAction(view: InstructorView, by: Direction): Action | null {
+  const planned = moveOnPlan(view, asked.value, by);
+  return planned && { words: planned.words, act: () => move(planned.move) };
+}
+
+function carryOut(command: Command): void {
+  const view = instructor.view.value;
+  if (!("by" in command)) post({ kind: "turn", command });
+  else if (view) actionFor(view, command)?.act();
+}
+
+/** Whether the deck has been told to pass over a poll, which must not move the plan on. */
+let isSkipping = false;
+
+function receive(message: Message): void {
+  const view = instructor.view.value;
+  if (message.kind === "key") carryOut(message.command);
+  if (message.kind === "cue") lastCue.value = message.cue;
+  if (message.kind === "edge" && view && !isSkipping && cueIn(view)) planAction(view, message.by)?.act();
+  if (message.kind === "edge" || message.kind === "cue") isSkipping = false;
+  if (message.kind !== "screen") return;
+  hasScreen.value = message.isOpen;
+  if (!message.isOpen) lastCue.value = null;
+  else if (message.isNew) post({ kind: "instructor", isOpen: true });
+}
+
+const post = openChannel(receive);
+
+export function startLecture(): void {
+  post({ kind: "instructor", isOpen: true });
+  addEventListener("pagehide", () => post({ kind: "instructor", isOpen: false }));
+  addEventListener("keydown", (event) => {
+    const command = hasScreen.value && !document.querySelector("dialog[open]") ? commandOf(event) : null;
+    if (command === null) return;
+    event.preventDefault();
+    carryOut(command);
+  });
+  let before: InstructorView | null = null;
+  effect(() => {
+    const view = instructor.view.value;
+    const [name, ended] = [view?.question && nameOfQuestion(view.question), before?.question];
+    if (name && !asked.peek().includes(name)) asked.value = [...asked.peek(), name];
+    // The room has just had the poll that the slide would ask again.
+    if (
+      view &&
+      !view.question &&
+      ended &&
+      ended.question === lastCue.peek()?.poll &&
+      view.plan?.at === before?.plan?.at
+    ) {
+      isSkipping = true;
+      post({ kind: "turn", command: { kind: "slide", by: 1 }, bounds: boundsOf(view, asked.peek()) });
+    }
+    before = view;
+  });
+}
+
+export function Lecture({ view }: InstructorProps) {
+  const cue = cueIn(view);
+  const action = hasScreen.value ? actionFor(view, { kind: "press", by: 1 }) : null;
+  return (
+    <section class="card lecture">
+      {!view.plan && <LessonMenu />}
+      <p class="soft" role="status">
+        {!hasScreen.value &&
+          "Open the projector in this browser to see the notes of its slides, and to run the workshop with a clicker."}
+        {action && `PageDown will ${action.words}.`}
+      </p>
+      {cue && <Notes cue={cue} />}
+    </section>
+  );
+}
+
+/** Puts a lesson on the projector, and invites the participants to it. */
+function LessonMenu() {
+  const { state } = useLoaded(
+    async () => (await import("../../site/site-host.ts")).siteHost.course(),
+    "course",
+  );
+  if (state.kind !== "ready") return state.kind === "failed" ? <p role="alert">{state.message}</p> : null;
+  const { lessons } = state.value;
+  const open = ({ currentTarget: menu }: { readonly currentTarget: HTMLSelectElement }): void => {
+    const { slug, title } = lessons[menu.selectedIndex - 1]!;
+    move({ kind: "call", place: { kind: "lesson", slug, section: "", title } });
+  };
+  return (
+    <label>
+      On the projector{" "}
+      <select onChange={open}>
+        <option disabled selected>
+          Choose a lesson
+        </option>
+        {lessons.map(({ slug, title }) => (
+          <option key={slug} value={slug}>
+            {lessonNumber(slug)} · {title}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}

@@ -1,0 +1,135 @@
+import { readdir } from "node:fs/promises";
+import axe from "axe-core";
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { flawsOn, settled, slideOf } from "./slides.ts";
+import { describeDecks } from "./suite.ts";
+
+async function press(page: Page, ...keys: readonly string[]): Promise<void> {
+  await settled(page);
+  for (const key of keys) {
+    await page.keyboard.press(key);
+    await settled(page);
+  }
+}
+
+const shows = async (page: Page, text: string | RegExp) =>
+  page.locator(".on-screen").getByText(text).first().waitFor();
+
+describeDecks("a lecture", ({ open, workFolder }) => {
+  test("saves nothing, whatever is played in it", async () => {
+    const page = await open("/lessons/02-single-decree?present#cell:by-hand-witness");
+    const writes: string[] = [];
+    page.on("request", (request) => request.method() !== "GET" && writes.push(request.url()));
+    const before = await readdir(workFolder(), { recursive: true });
+
+    await press(page, "PageDown", "PageDown");
+    await shows(page, "Goal met.");
+    await page.goto(page.url().replace(/#.*/, "#cell:level-3"));
+    await press(page, ...Array.from({ length: 8 }, () => "PageDown"));
+    await shows(page, "Intersecting quorums help only if");
+
+    expect(writes).toEqual([]);
+    expect(await readdir(workFolder(), { recursive: true })).toEqual(before);
+    expect(await page.evaluate(() => localStorage.length)).toBe(0);
+  });
+
+  test("begins at the section that was being read, and leads back to it", async () => {
+    const page = await open("/lessons/02-single-decree#the-five-rules");
+    await page.locator('a.present[href$="#the-five-rules"]').click();
+    await settled(page);
+    expect(await slideOf(page)).toBe("cell:five-rules");
+
+    await page.getByRole("link", { name: "Lesson" }).click();
+
+    await expect.poll(async () => (await page.locator("#the-five-rules").boundingBox())?.y).toBeLessThan(300);
+  });
+
+  test("keeps its slide through a reload", async () => {
+    const page = await open("/lessons/02-single-decree?present#the-five-rules");
+    await press(page, "ArrowDown");
+
+    await page.reload();
+
+    expect(await slideOf(page)).toBe("cell:five-rules/2");
+  });
+
+  test("shows a poll before its answer", async () => {
+    const page = await open("/lessons/02-single-decree?present#lab:text-ask-scattered-votes");
+    const right = page.locator('[data-right="true"]');
+    await press(page);
+    expect(await right.count()).toBe(0);
+
+    await press(page, "PageDown");
+
+    expect(await right.innerText()).toContain("hears from Bandra and Kurla");
+    await page.evaluate(axe.source);
+    expect(await page.evaluate("axe.run().then(({ violations }) => violations.map(({ id }) => id))")).toEqual([]);
+  });
+
+  test("plays the answer that the room calls out, and then puts it right", async () => {
+    const page = await open("/lessons/03-failures?present#cell:speak-you");
+
+    await press(page, "b");
+    await shows(page, "That did harm.");
+    await press(page, "PageDown");
+    await shows(page, "Goal met.");
+  });
+
+  test("strikes the line whose letter is pressed", async () => {
+    const page = await open("/lessons/02-single-decree?present#cell:listing-strikes");
+
+    await press(page, "g");
+
+    await shows(page, "Line G would have changed this step.");
+  });
+
+  test("opens any round of the opening game, and attacks a wrong rule in it", async () => {
+    const page = await open("/lessons/01-bmc-meeting?present#building-a-better-vote");
+
+    await press(page, "4");
+    await shows(page, /^Round 4\./);
+    await press(page, "a");
+    await shows(page, "✕ Always, unless it has voted in a newer attempt.");
+  });
+
+  test("flips a switch with the same key", async () => {
+    const page = await open("/lessons/05-multi-paxos?present#cell:healed-log");
+
+    await press(page, "PageDown");
+
+    await shows(page, "conflict");
+  });
+
+  test("has its notes in a second window, whose keys turn the slides too", async () => {
+    const page = await open("/lessons/02-single-decree?present#cell:ask-scattered-votes");
+    await settled(page);
+    const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
+    await notes.getByText("The answer is A.").waitFor();
+    await notes.getByRole("timer").getByText("0:01").waitFor();
+
+    await notes.keyboard.press("ArrowDown");
+
+    await notes.getByText("The answer is A.").waitFor({ state: "detached" });
+    expect(await slideOf(page)).toBe("cell:scattered-votes-run");
+    expect(await notes.locator(".next-slide").evaluate((next) => getComputedStyle(next).position)).toBe(
+      "sticky",
+    );
+  });
+
+  test("prints one legible slide on each page, without the answers", async () => {
+    const page = await open("/lessons/02-single-decree?present");
+    await settled(page);
+    const count = Number((await page.locator(".slide").getAttribute("aria-label"))!.split(" / ")[1]);
+
+    const pdf = (await page.pdf({ preferCSSPageSize: true })).toString("latin1");
+    await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+    await page.emulateMedia({ media: "print" });
+
+    expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(count);
+    expect(new Set(pdf.match(/(?<=\/MediaBox \[0 0 )\d+/g))).toEqual(new Set(["585"]));
+    await page.locator(".pages .js-plotly-plot").waitFor();
+    expect(await flawsOn(page, ".pages > .slide")).toEqual([]);
+    expect(await page.locator('.pages [data-right="true"], .pages .game.over').count()).toBe(0);
+  });
+});

@@ -21,7 +21,11 @@ describeDecks("a lecture", ({ open, workFolder }) => {
     const page = await open("/lessons/02-single-decree?present#cell:by-hand-witness");
     const writes: string[] = [];
     page.on("request", (request) => request.method() !== "GET" && writes.push(request.url()));
-    const before = await readdir(workFolder(), { recursive: true });
+    const stored = async () => [
+      await readdir(workFolder(), { recursive: true }),
+      await page.evaluate(() => JSON.stringify(localStorage)),
+    ];
+    const before = await stored();
 
     await press(page, "PageDown", "PageDown");
     await shows(page, "Goal met.");
@@ -30,8 +34,7 @@ describeDecks("a lecture", ({ open, workFolder }) => {
     await shows(page, "Intersecting quorums help only if");
 
     expect(writes).toEqual([]);
-    expect(await readdir(workFolder(), { recursive: true })).toEqual(before);
-    expect(await page.evaluate(() => localStorage.length)).toBe(0);
+    expect(await stored()).toEqual(before);
   });
 
   test("begins at the section that was being read, and leads back to it", async () => {
@@ -64,7 +67,9 @@ describeDecks("a lecture", ({ open, workFolder }) => {
 
     expect(await right.innerText()).toContain("hears from Bandra and Kurla");
     await page.evaluate(axe.source);
-    expect(await page.evaluate("axe.run().then(({ violations }) => violations.map(({ id }) => id))")).toEqual([]);
+    expect(await page.evaluate("axe.run().then(({ violations }) => violations.map(({ id }) => id))")).toEqual(
+      [],
+    );
   });
 
   test("plays the answer that the room calls out, and then puts it right", async () => {
@@ -98,7 +103,7 @@ describeDecks("a lecture", ({ open, workFolder }) => {
 
     await press(page, "PageDown");
 
-    await shows(page, "conflict");
+    await shows(page, /^conflict$/);
   });
 
   test("has its notes in a second window, whose keys turn the slides too", async () => {

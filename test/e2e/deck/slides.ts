@@ -81,7 +81,7 @@ const stateOf = async (page: Page): Promise<string> =>
     const all = (root: Element | ShadowRoot): string =>
       root.innerHTML +
       [...root.querySelectorAll("*")].map(({ shadowRoot }) => (shadowRoot ? all(shadowRoot) : "")).join("");
-    return all(document.querySelector(".on-screen")!);
+    return all(document.querySelector(".on-screen")!) + (document.querySelector("select")?.value ?? "");
   });
 
 /** Presses PageDown until that changes nothing, and calls `see` in every state. */

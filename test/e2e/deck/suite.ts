@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, onTestFinished } from "vitest";
 import { startLab, type Lab } from "../../../src/programs/lab/server/index.ts";
-import { labLink, launchBrowser } from "../browser.ts";
+import { launchBrowser } from "../browser.ts";
 import { describeInBrowser } from "../lab/suite.ts";
 import { flawsOn, pressThrough, settled } from "./slides.ts";
 
@@ -41,8 +41,9 @@ export function describeDecks(title: string, tests: (lectern: Lectern) => void):
         await context.close();
         if (errors[0]) throw errors[0];
       });
-      await context.request.get(labLink(lab!.url, "/"));
       const page = await context.newPage();
+      await page.goto(lab!.url);
+      await page.getByRole("main").waitFor();
       await page.goto(new URL(path, lab!.url).href);
       return page;
     };

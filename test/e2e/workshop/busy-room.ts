@@ -55,7 +55,7 @@ export async function fillRoom(folder: string): Promise<readonly string[]> {
     await room.move(what);
   };
 
-  await move({ kind: "step", step: 7 });
+  await move({ kind: "step", step: 10 });
   await move({ kind: "ask own", own });
   for (const nth of joined.keys()) {
     const place = places[nth < 2 ? 1 : nth < 19 ? 0 : nth < 22 ? 2 : 3];

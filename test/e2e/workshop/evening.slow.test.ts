@@ -116,23 +116,32 @@ describe("a workshop on three screens: instructor, projector and phone", needs(w
   it("marks the right answer for the instructor, and then on the projector", async () => {
     await press(/^Ask the question/);
     await othersSay("01-bmc-meeting", "ask-agree", ["all three", "all three", "only termination"]);
-    await shows(phone, "Clicking a choice submits it");
-    await press("Show the question", phone);
-    await phone.getByRole("radio", { name: "all three" }).check();
+    await phone.locator(".room-bar").getByRole("radio", { name: "all three" }).check();
+    await press("Show it in the lesson", phone);
+    await phone
+      .locator(".lesson-question")
+      .getByRole("radio", { name: "all three", checked: true })
+      .waitFor();
     const answer = phone.locator(".explanation, .choice[data-right=true], #safety-and-liveness");
     expect(await answer.count()).toBe(0);
     await press("Close the question and show the answers");
     await shows(phone, "The instructor will reveal the answer.");
     expect(await answer.count()).toBe(0);
     await shows(instructor, "✓ correct");
-    await projector.locator(".chart").waitFor();
+    await projector
+      .getByRole("listitem")
+      .filter({ hasText: /all three *3/ })
+      .waitFor();
     expect(await projector.getByText("✓ correct").count()).toBe(0);
     await press("Reveal the correct answer");
-    await projector.getByRole("rowheader", { name: /only termination.*correct/ }).waitFor();
+    await projector
+      .getByRole("listitem")
+      .filter({ hasText: /only termination.*correct/ })
+      .waitFor();
     await shows(phone, "The question is closed.");
     await expect.poll(async () => answer.count()).toBe(3);
     await allFit();
-    expect(await barOfPhone()).toBeLessThan(844 / 5);
+    expect(await barOfPhone()).toBeLessThan(844 / 4);
     await press("Dismiss the results");
   });
 
@@ -165,7 +174,10 @@ describe("a workshop on three screens: instructor, projector and phone", needs(w
     await allFit();
     await press("Close the question");
     await press("Show the ticked answers");
-    await projector.getByRole("row", { name: /majority 2/i }).waitFor();
+    await projector
+      .getByRole("listitem")
+      .filter({ hasText: /majority *2/i })
+      .waitFor();
     await shows(phone, "overlap");
     for (const page of [projector, phone]) expect(await page.getByText("idiots").count()).toBe(0);
     await allFit();
@@ -188,7 +200,9 @@ describe("a workshop on three screens: instructor, projector and phone", needs(w
     await instructor.getByLabel("Show “fools”").uncheck();
     network.resolve();
 
-    await expect.poll(async () => projector.getByRole("rowheader").allInnerTexts()).toEqual(["intersection"]);
+    await expect
+      .poll(async () => projector.locator(".poll li > span").allInnerTexts())
+      .toEqual(["intersection"]);
   });
 
   it("counts who has solved the exercise, and shows an incorrect solution on the projector", async () => {

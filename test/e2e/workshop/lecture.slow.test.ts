@@ -55,12 +55,15 @@ describe("a lecture in a workshop", { timeout: 400_000, ...needs(whyNoBrowser) }
     const { steps } = await coursePlan("90-minutes");
     const { instructor, projector, phones, deck } = await openRoom("90-minutes");
     const [titles, polls, slides] = [new Set<string>(), [] as string[], new Set<string>()];
+    /** What the key will do, which is nothing once the workshop is over. */
     const next = async (): Promise<string> => {
+      let hint = "";
       await expect
-        .poll(async () => hintOn(instructor), { timeout: 60_000 })
-        .toMatch(/^PageDown will (?!open the slides|wait for the game)/);
-      return hintOn(instructor);
+        .poll(async () => (hint = await hintOn(instructor)), { timeout: 30_000 })
+        .toMatch(/^$|^PageDown will (?!open the slides|wait for the game)/);
+      return hint;
     };
+    await instructor.getByText("PageDown will go to “The meeting”.").waitFor();
     const vote = async (): Promise<void> => {
       for (const [index, phone] of phones.entries())
         await phone.locator(".room-bar").getByRole("radio").nth(index).check();
@@ -75,9 +78,8 @@ describe("a lecture in a workshop", { timeout: 400_000, ...needs(whyNoBrowser) }
       }
     };
 
-    for (let hint = ""; hint !== "PageDown will end the workshop.";) {
-      hint = await next();
-      titles.add(await instructor.locator(".present-step h2").innerText());
+    for (let hint = await next(); hint !== ""; hint = await next()) {
+      for (const title of await instructor.locator(".present-step h2").allInnerTexts()) titles.add(title);
       if (hint.includes("wait for the players")) {
         await play();
         continue;
@@ -93,7 +95,6 @@ describe("a lecture in a workshop", { timeout: 400_000, ...needs(whyNoBrowser) }
       await instructor.keyboard.press("PageDown");
       if (!/slides|replay/.test(hint))
         await expect.poll(async () => hintOn(instructor), { timeout: 30_000 }).not.toBe(hint);
-      if ((await instructor.getByText("The workshop is over").count()) > 0) break;
     }
 
     await projector.getByText("Take your work home").waitFor();

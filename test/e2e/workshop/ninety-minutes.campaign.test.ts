@@ -13,7 +13,7 @@ import { LessonOnPage } from "../lab/lab-page.ts";
 import { needs } from "../../needs.ts";
 
 const lessons = await lessonsOfCourse();
-const { steps } = await coursePlan("90-minutes");
+const steps = (await coursePlan("90-minutes")).steps.filter(({ place }) => place?.section);
 
 /** The plan from its first step to its last, as a room goes through it, without the time to read and to talk. */
 describe("each step of the ninety-minute workshop can be completed", needs(whyNoBrowser), () => {

@@ -62,10 +62,15 @@ function demandOf({ lane, lines }: RowPlan, steps: readonly (readonly Item[])[],
   };
 }
 
-const isLegible = ({ pictures, hasReport }: RowPlan, width: number, legend: Legend): boolean =>
-  hasReport
-    ? width >= 400
-    : pictures.every((picture) => layOutCard(picture, width, "slide", legend).scale >= minScaleOnSlide);
+/** Whether a card of this width shrinks neither its plates nor, with `fitted`, a line of text. */
+function isLegible({ pictures, hasReport }: RowPlan, width: number, legend: Legend): boolean {
+  if (hasReport) return width >= 400;
+  return pictures.every((picture) => {
+    const { scale, plates } = layOutCard(picture, width, "slide", legend);
+    const isSqueezed = plates.some(({ cells }) => cells.some(({ svg }) => svg.includes('font-size="10')));
+    return scale >= minScaleOnSlide && !isSqueezed;
+  });
+}
 
 function arrange(
   plans: readonly RowPlan[],

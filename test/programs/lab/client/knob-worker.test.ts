@@ -47,10 +47,10 @@ test("KnobWorker times out an endless run and starts a new worker", async () => 
     Echo.started = 0;
     const runner = new KnobWorker(() => new Echo());
     const endless = runner.run(cell("for ever"));
-    await vi.advanceTimersByTimeAsync(10_000);
+    await vi.advanceTimersByTimeAsync(60_000);
     expect(await endless).toEqual({
       kind: "failed",
-      why: "The cell timed out after 10 seconds.",
+      why: "The cell timed out after 60 seconds.",
     });
     const again = runner.run(cell("for ever"));
     const next = runner.run(cell("5"));

@@ -71,7 +71,7 @@ function sideBySide(data: readonly Data[], layout: Partial<Layout>, count: numbe
   return {
     data: data.map((trace) => ({
       ...trace,
-      xaxis: ("yaxis" in trace ? `${trace.yaxis}` : "y").replace("y", "x"),
+      xaxis: (("yaxis" in trace && trace.yaxis) || "y").replace("y", "x"),
     })),
     layout: { ...layout, ...Object.fromEntries(axes), annotations, shapes: layout.shapes?.map(inPanel) },
   };

@@ -76,7 +76,7 @@ function Deck({ talk, material }: DeckProps) {
   useEffect(() => prepareKnobs(talk, material), [slide]);
   useEffect(() => () => material.knobRuns.close(), []);
   const cell = material.cells.get(slide.cell)!;
-  const status = material.knobRuns.pending.value > 0 ? "running…" : clicker.status.value;
+  const status = clicker.status.value;
   const hasKnobs =
     slide.content.kind === "output" && cell.kind === "code" && knobsIn(cell.outputs.value.outputs).length > 0;
   return (
@@ -115,6 +115,8 @@ function Deck({ talk, material }: DeckProps) {
           </footer>
         </section>
       </OnScreen>
+      {/* The first formula loads KaTeX, which printing could not wait for. */}
+      <div hidden>{useMemo(() => JSON.stringify(talk.slides).includes("$"), []) && <Line text="$1$" />}</div>
       {isPrinting.value && (
         <Pages slides={talk.slides.filter(({ isHidden }) => !isHidden)} material={material} />
       )}
@@ -141,6 +143,7 @@ function useCommands(talk: Talk) {
   useListeners(
     (signal) => {
       addEventListener("keydown", onKey, { capture: true, signal });
+      addEventListener("keydown", printOnKey, { signal });
       addEventListener("hashchange", () => talk.open(sectionAt(location.hash)), { signal });
       signal.addEventListener(
         "abort",
@@ -150,6 +153,13 @@ function useCommands(talk: Talk) {
     [talk],
   );
   return { send, showNotes, problem };
+}
+
+/** The browser's own shortcut would not wait for the charts and the fonts. */
+function printOnKey(event: KeyboardEvent): void {
+  if (event.key !== "p" || !(event.ctrlKey || event.metaKey)) return;
+  event.preventDefault();
+  void printWhenDrawn();
 }
 
 function joinProjector(talk: Talk): (command: Command) => void {

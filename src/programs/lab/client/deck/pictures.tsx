@@ -24,10 +24,17 @@ interface Size {
 export function Room({ children }: { readonly children: (size: Size) => ComponentChildren }) {
   const box = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState<Size | null>(null);
-  useLayoutEffect(() => {
+  const measure = (): void => {
     const { clientWidth: width, clientHeight: height } = box.current!;
-    if (width !== size?.width || height !== size.height) setSize({ width, height });
-  });
+    setSize((before) => (width === before?.width && height === before.height ? before : { width, height }));
+  };
+  // The words change with each render, and printing cannot wait for the observer.
+  useLayoutEffect(measure);
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(measure);
+    observer.observe(box.current!);
+    return () => observer.disconnect();
+  }, []);
   return (
     <div class="room" ref={box}>
       {size && children(size)}

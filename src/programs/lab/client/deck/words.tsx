@@ -58,7 +58,7 @@ export const Text = ({ lead, text, attachments }: Props<"text">) => (
 );
 
 /** The room for a line of code, and the width of a character as a share of the font's size. */
-const [lineWidth, advance] = [canvas.width - 70, 0.6];
+const [lineWidth, advance] = [canvas.width - 72, 0.6];
 
 /** The solution of a task takes the place of its statement. */
 export function Listing({ lead, code, solution, clicker }: Props<"listing">) {
@@ -73,7 +73,7 @@ export function Listing({ lead, code, solution, clicker }: Props<"listing">) {
         <pre>
           <code dangerouslySetInnerHTML={{ __html: highlightCode(code, "typescript") }} />
         </pre>
-        {beat === 1 && <Prose class="solution" text={`**A solution**\n\n${solution}`} />}
+        {beat === 1 && <Prose class="worked" text={`**A solution**\n\n${solution}`} />}
       </div>
     </Fit>
   );

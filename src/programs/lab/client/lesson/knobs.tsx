@@ -32,6 +32,7 @@ export function Knobs({ cell, knobRuns }: { readonly cell: CodeCellModel; readon
       ref={bar}
       role="group"
       aria-label="Try other values"
+      aria-busy={knobRuns.pending.value === cell}
       onPointerEnter={prepare}
       onFocusIn={prepare}
     >

@@ -15,8 +15,8 @@ const noOverrides: CellOverrides = { knobs: {}, changes: [], outputs: null, prob
 export class KnobRuns {
   readonly #cells: () => readonly CodeCellModel[];
   readonly #runner = new KnobWorker();
-  /** How many changes have yet to show their result. */
-  readonly pending = signal(0);
+  /** The cell whose latest change has yet to show its result. */
+  readonly pending = signal<CodeCellModel | null>(null);
 
   constructor(cells: () => readonly CodeCellModel[]) {
     this.#cells = cells;
@@ -24,7 +24,8 @@ export class KnobRuns {
 
   /** Runs the cell and its dependencies in advance, so that the first change of a knob responds immediately. */
   async prepare(cell: CodeCellModel): Promise<void> {
-    if (cell.overrides.peek() === null) await this.#run(cell, noOverrides);
+    // This run would supersede a change that is still running.
+    if (cell.overrides.peek() === null && this.pending.peek() === null) await this.#run(cell, noOverrides);
   }
 
   /** Sets a knob. That produces a different simulated run, so the injected faults are cleared. */
@@ -46,9 +47,9 @@ export class KnobRuns {
 
   async #show(cell: CodeCellModel, overrides: CellOverrides): Promise<void> {
     cell.overrides.value = overrides;
-    this.pending.value++;
+    this.pending.value = cell;
     const outcome = await this.#run(cell, overrides);
-    this.pending.value--;
+    if (outcome !== null) this.pending.value = null;
     const current = cell.overrides.peek();
     // The run was superseded, or the kernel has rerun the cell in the meantime.
     if (outcome === null || current === null) return;
@@ -88,8 +89,8 @@ function outputsOf(messages: readonly CellMessage[]): readonly Output[] {
   return messages.reduce((state, message) => applyMessage(state, { id: "", ...message }), noOutputs).outputs;
 }
 
-/** How long a cell may run, in milliseconds. The limit is shorter if another run is waiting. */
-const timeouts = { alone: 10_000, awaited: 1_000 } as const;
+/** How long a cell may run with its dependencies, which may be searches. The limit is shorter if another run is waiting. */
+const timeouts = { alone: 60_000, awaited: 1_000 } as const;
 
 interface Job {
   readonly run: CellRun;

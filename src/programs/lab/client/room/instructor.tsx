@@ -30,6 +30,8 @@ import "../style/room.css";
 import "../style/instructor.css";
 import "../style/deck.css";
 
+const loadCourse = async () => (await import("../site/site-host.ts")).siteHost.course();
+
 /** The instructor's dashboard. */
 function InstructorPage() {
   const [view, problem] = [instructor.view.value, instructor.problem.value];
@@ -48,7 +50,7 @@ function InstructorPage() {
           {view.plan && !view.isOver && <CurrentStep view={view} plan={view.plan} />}
           {!view.plan && <Progress view={view} />}
           <Rounds view={view} />
-          <Lecture view={view} />
+          <Lecture view={view} loadCourse={loadCourse} />
           {!view.isOver && view.plan?.steps[view.plan.at]?.cluster && (
             <GamePanel key={view.plan.at} step={view.plan.at} roomKey={instructor.key} />
           )}

@@ -1,4 +1,4 @@
-/** The rule that turns a lesson into slides. docs/workshop.md states it for lecturers. */
+/** The rule that turns a lesson into slides. docs/lecturing.md states it for lecturers. */
 import { isKeptId, levelIn, readQuestion, type Question } from "../../../../notebook/ipynb/browser.ts";
 import { knobMime } from "../../../../course/figures/index.ts";
 import { openingLevel, rounds } from "../../../../course/repair/index.ts";

@@ -67,7 +67,7 @@ function addPassage(draft: Draft, passage: readonly Block[], wish: Wish): void {
   let lead: string | null = null;
   for (const [index, block] of blocks.entries()) {
     if (block.type !== "paragraph") {
-      addBlock(draft, block, lead);
+      addBlock(draft, block, lead, isWhole);
       lead = null;
       continue;
     }
@@ -92,7 +92,7 @@ const introduces = ({ text }: Block, next: Block | undefined): boolean =>
   next?.type === "ordered_list" ||
   (next !== undefined && next.type !== "paragraph" && next.type !== "folded" && /[^.?!*"”)]$/.test(text));
 
-function addBlock(draft: Draft, { type, text }: Block, lead: string | null): void {
+function addBlock(draft: Draft, { type, text }: Block, lead: string | null, isWhole: boolean): void {
   switch (type) {
     case "table": {
       const [head, rule, ...rows] = text.split("\n");
@@ -103,7 +103,7 @@ function addBlock(draft: Draft, { type, text }: Block, lead: string | null): voi
     }
     case "bullet_list":
     case "ordered_list":
-      return addList(draft, text, lead);
+      return addList(draft, text, lead, isWhole);
     case "fence":
       return draft.addPages(pagesOfCode(text).map((code) => ({ kind: "listing", lead, code })));
     case "blockquote":
@@ -117,12 +117,14 @@ function addBlock(draft: Draft, { type, text }: Block, lead: string | null): voi
 }
 
 /** An item that opens with a bold sentence is shown as that sentence, so that a proof becomes its steps. */
-function addList(draft: Draft, text: string, lead: string | null): void {
+function addList(draft: Draft, text: string, lead: string | null, isWhole: boolean): void {
   const items = text.split(/(?:^|\n)(?:[-*+]|\d+[.)]) +/).slice(1);
-  const brief = items.map((item) => /^\*\*[^*]{15,}[.?]\*\*/.exec(item)?.[0] ?? item.trim());
+  const brief = items.map(
+    (item) => (isWhole ? undefined : /^\*\*[^*]{15,}[.?]\*\*/.exec(item)?.[0]) ?? item.trim(),
+  );
   if (countWords(brief.join(" ")) < countWords(items.join(" "))) draft.note(text);
   const first = /^\d+/.exec(text)?.[0];
-  const pages = paged(brief, maxWords + 10);
+  const pages = paged(brief);
   draft.addPages(
     pages.map((page, nth) => {
       const start = first === undefined ? null : Number(first) + pages.slice(0, nth).flat().length;

@@ -1,5 +1,6 @@
 /** Lets the instructor's page drive the projector, and shows the notes of its slide. */
 import { effect, signal } from "@preact/signals";
+import type { Course } from "../../../host/lessons.ts";
 import type { InstructorView } from "../../../host/room.ts";
 import { lessonNumber } from "../../../shared/paths.ts";
 import { openChannel, type Cue, type Message } from "../../deck/channel.ts";
@@ -110,12 +111,16 @@ export function startLecture(): void {
   });
 }
 
-export function Lecture({ view }: InstructorProps) {
+interface CourseProps {
+  readonly loadCourse: () => Promise<Course>;
+}
+
+export function Lecture({ view, loadCourse }: InstructorProps & CourseProps) {
   const cue = cueIn(view);
   const action = hasScreen.value ? actionFor(view, { kind: "press", by: 1 }) : null;
   return (
     <section class="card lecture">
-      {!view.plan && <LessonMenu />}
+      {!view.plan && <LessonMenu loadCourse={loadCourse} />}
       <p class="soft" role="status">
         {!hasScreen.value &&
           "Open the projector in this browser to see the notes of its slides, and to run the workshop with a clicker."}
@@ -127,11 +132,8 @@ export function Lecture({ view }: InstructorProps) {
 }
 
 /** Puts a lesson on the projector, and invites the participants to it. */
-function LessonMenu() {
-  const { state } = useLoaded(
-    async () => (await import("../../site/site-host.ts")).siteHost.course(),
-    "course",
-  );
+function LessonMenu({ loadCourse }: CourseProps) {
+  const { state } = useLoaded(loadCourse, "course");
   if (state.kind !== "ready") return state.kind === "failed" ? <p role="alert">{state.message}</p> : null;
   const { lessons } = state.value;
   const open = ({ currentTarget: menu }: { readonly currentTarget: HTMLSelectElement }): void => {

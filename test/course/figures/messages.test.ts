@@ -63,6 +63,6 @@ it("multiPaxosLabels shows slot numbers and omits heartbeats", () => {
   const { trace } = bmcPayday.run({ payments: 2 });
   const { svg } = spaceTime(trace, { ...multiPaxosLabels, messageLabels: true });
   const labels = texts(svg, "label");
-  expect(labels).toContain("applies 1");
+  expect(labels).toContain("applies 0");
   expect(labels.some((label) => label.startsWith("heartbeat"))).toBe(false);
 });

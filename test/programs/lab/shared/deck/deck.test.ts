@@ -152,7 +152,7 @@ test.each([
 describe.each(await lessonsOfCourse("*.ipynb"))("the deck of $slug", ({ notebook }) => {
   const cells = presentedCells(lessonCells(prepareForLearners(notebook)), storedOutputsOf(notebook));
   const slides = deckOf(cells);
-  const prose = cells.filter((cell) => cell.kind === "markdown").filter(({ isOutsideLab }) => !isOutsideLab);
+  const prose = cells.flatMap((cell) => (cell.kind === "code" || cell.isOutsideLab ? [] : cell));
 
   it("has a slide under every heading, and for every question, that a link or a plan can name", () => {
     const slugFor = slugger();

@@ -41,18 +41,20 @@ function Page() {
         </p>
       )}
       {value && <Stage view={value} />}
-      {value && <Footer view={value} />}
+      {value && <Footer {...value} />}
     </div>
   );
 }
 
 /** Shows the timer, and how to join for latecomers. */
-const Footer = ({ view: { address, code, left, present } }: { readonly view: ProjectorView }) => (
+const Footer = ({ address, code, left, present, place, solved }: ProjectorView) => (
   <footer>
     <span>
       {address.replace(/^http:\/\/|\/$/g, "")} <span class="code">{code}</span>
     </span>
-    <span>{present} here</span>
+    <span>
+      {present} here{place?.kind === "exercise" && `, ${solved} solved`}
+    </span>
     <TimeLeft left={left} />
   </footer>
 );

@@ -39,7 +39,8 @@ describeDecks("a lecture", ({ open, workFolder }) => {
 
   test("begins at the section that was being read, and leads back to it", async () => {
     const page = await open("/lessons/02-single-decree#the-five-rules");
-    await page.locator('a.present[href$="#the-five-rules"]').click();
+    // `click()` would first scroll the page, to bring the sticky header out of its scroll padding.
+    await page.locator('a.present[href$="#the-five-rules"]').dispatchEvent("click");
     await settled(page);
     expect(await slideOf(page)).toBe("cell:five-rules");
 

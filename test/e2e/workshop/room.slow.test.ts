@@ -10,6 +10,15 @@ import { needs } from "../../needs.ts";
 
 const right = readFile(join(import.meta.dirname, "../../../solutions/quorum/quorum.ts"), "utf8");
 
+const plan = `title: Agreement
+releases: true
+steps:
+  - { title: A majority vote, minutes: 7, lesson: 01-bmc-meeting, section: a-majority-vote }
+  - { title: “Agree”, minutes: 6, lesson: 01-bmc-meeting, section: what-does-agree-mean, question: ask-agree }
+  - { title: Quorum intersection, minutes: 9, lesson: 01-bmc-meeting, section: quorum-intersection }
+  - { minutes: 25, exercise: quorum }
+`;
+
 /** One instructor and two participants, each with a browser of their own. */
 describe("a workshop", needs(whyNoBrowser), () => {
   let folder: string;
@@ -49,14 +58,7 @@ describe("a workshop", needs(whyNoBrowser), () => {
 
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), "workshop-"));
-    const steps = await readFile(
-      join(import.meta.dirname, "../../../notebooks/plans/90-minutes.yaml"),
-      "utf8",
-    );
-    await writeFile(
-      join(folder, "plan.yaml"),
-      `${steps}  - { minutes: 25, exercise: quorum }\nreleases: true\n`,
-    );
+    await writeFile(join(folder, "plan.yaml"), plan);
     room = await open(0);
     browser = await launchBrowser();
     instructor = await (await browser.newContext(withoutOfflineCache)).newPage();
@@ -94,9 +96,9 @@ describe("a workshop", needs(whyNoBrowser), () => {
   });
 
   it("lets everybody answer before anybody sees the answers", async () => {
-    await instructor.getByRole("button", { name: "What does “agree” mean?", exact: true }).click();
+    await instructor.getByRole("button", { name: "“Agree”", exact: true }).click();
     await instructor.getByRole("button", { name: /^Ask the question/ }).click();
-    await asha.getByText("Please answer the question").waitFor();
+    await asha.getByText("Click a choice to submit it").waitFor();
     await answer(asha, "all three");
     await answer(ben, "all three");
     await answer(asha, "only termination");

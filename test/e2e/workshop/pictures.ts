@@ -32,7 +32,7 @@ export async function takeWorkshopPictures(
       await page.goto(room.instructorAddress);
       const link = page.getByRole("link", { name: "Projector" });
       await page.goto(new URL((await link.getAttribute("href"))!, room.address).href);
-      await page.locator(".poll li").waitFor();
+      await page.locator(".poll li").first().waitFor();
     },
   };
   try {

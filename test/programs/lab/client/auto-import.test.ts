@@ -1,4 +1,5 @@
 import { javascript } from "@codemirror/lang-javascript";
+import { ensureSyntaxTree } from "@codemirror/language";
 import { EditorState } from "@codemirror/state";
 import { expect, test } from "vitest";
 import { importOptions } from "../../../../src/programs/lab/client/editor/auto-import.ts";
@@ -10,10 +11,13 @@ const importable = [
 
 /** The options at the `¦` in a text. */
 function optionsAt(marked: string) {
-  const state = EditorState.create({
+  const created = EditorState.create({
     doc: marked.replace("¦", ""),
     extensions: javascript({ typescript: true }),
   });
+  // A new state parses for only 20 ms, which a busy machine can spend on nothing.
+  ensureSyntaxTree(created, created.doc.length, 60_000);
+  const { state } = created.update();
   return { state, options: importOptions(importable, state, marked.indexOf("¦")) };
 }
 

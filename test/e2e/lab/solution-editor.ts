@@ -44,9 +44,21 @@ export async function checkTypeHover(page: Page): Promise<void> {
     page,
     'import type { SlotProposal } from "paxoslab/protocols/multi-paxos";\nconst wrong: SlotProposal = 1;',
   );
-  await editor.getByText("SlotProposal").last().hover();
+  const tooltip = page.locator(".cm-tooltip-hover .documentation pre");
+  // A hover is lost if the editor changes or moves while the pointer rests, as it may when the judge's verdict arrives.
+  await expect
+    .poll(
+      async () => {
+        if (await tooltip.isVisible()) return true;
+        await page.mouse.move(0, 0);
+        await editor.getByText("SlotProposal").last().hover();
+        return false;
+      },
+      { interval: 3_000, timeout: 60_000 },
+    )
+    .toBe(true);
   // The browser's compiler resolves an alias of `number`, whereas the lab's keeps its name.
-  expect(await page.locator(".cm-tooltip-hover .documentation pre").textContent()).toMatch(
+  expect(await tooltip.textContent()).toMatch(
     /^interface SlotProposal<C = unknown> \{\s+slot: (Slot|number);\s+ballot: Ballot;\s+value: Value<C>;\s+\}/,
   );
 }

@@ -18,7 +18,7 @@ it("fonts are shipped in one format", () => {
 });
 
 it("readPage includes Plotly and KaTeX's fonts without a second copy in the assets folder", async () => {
-  const isShared = (path: string): boolean => /(?:plotly-.*\.js|KaTeX_.*\.woff2)$/.test(path);
+  const isShared = (path: string): boolean => /(?:plotly-cartesian.*\.js|KaTeX_.*\.woff2)$/.test(path);
   const files = [...(await readPage())].filter(([path]) => isShared(path));
   expect(files.length).toBeGreaterThan(10);
   for (const [path, bytes] of files)

@@ -45,6 +45,31 @@ async function openRoom(plan: string | undefined) {
 const hintOn = async (instructor: Page): Promise<string> =>
   instructor.locator(".lecture [role=status]").innerText();
 
+/** Presses the key on a slide. After the step's last slide, it waits until the instructor's page has moved on. */
+async function pressOnSlide(instructor: Page, projector: Page): Promise<void> {
+  const stateOf = async () => [
+    await instructor.locator(".present-step h2").allInnerTexts(),
+    await hintOn(instructor),
+  ];
+  const before = await stateOf();
+  // Most presses get no reply, so this asks the deck for its cue, which it sends after any reply to the press.
+  const listener = await projector.evaluateHandle(() => ({
+    reply: new Promise<string>((resolve) => {
+      const channel = new BroadcastChannel("paxoslab:deck");
+      let isTurned = false;
+      channel.onmessage = ({ data: { kind } }) => {
+        if (kind === "turn") channel.postMessage({ kind: "instructor", isOpen: (isTurned = true) });
+        if (!isTurned || (kind !== "edge" && kind !== "cue")) return;
+        channel.close();
+        resolve(kind);
+      };
+    }),
+  }));
+  await instructor.keyboard.press("PageDown");
+  if ((await listener.evaluate(async ({ reply }) => reply)) === "edge")
+    await expect.poll(stateOf, { timeout: 30_000 }).not.toEqual(before);
+}
+
 const isInWindow = async (phone: Page, name: string): Promise<boolean> => {
   const { x, width } = (await phone.getByRole("button", { name }).boundingBox())!;
   return x >= 0 && x + width <= 390;
@@ -91,9 +116,12 @@ describe("a lecture in a workshop", { timeout: 400_000, ...needs(whyNoBrowser) }
         await settled(await deck());
         slides.add(await slideOf(await deck()));
         expect(await isInWindow(phones[0]!, "Raise your hand")).toBe(true);
+        // The hint may have been that of the slide before a poll.
+        if ((await hintOn(instructor)) === hint) await pressOnSlide(instructor, projector);
+        continue;
       }
       await instructor.keyboard.press("PageDown");
-      if (!/slides|replay/.test(hint))
+      if (!hint.includes("replay"))
         await expect.poll(async () => hintOn(instructor), { timeout: 30_000 }).not.toBe(hint);
     }
 

@@ -6,7 +6,7 @@ import { FittedSheet } from "../player/fitted-sheet.tsx";
 import { Coloured } from "../player/panels.tsx";
 import { useFrame, type Shown } from "../repair/scene.tsx";
 import { Fit } from "./canvas.tsx";
-import { Room, RunPicture } from "./pictures.tsx";
+import { FreeSpace, RunPicture } from "./pictures.tsx";
 
 interface BoardSlideProps extends Shown {
   readonly heading: string;
@@ -19,28 +19,27 @@ interface BoardSlideProps extends Shown {
 
 export function BoardSlide({ heading, model, taps, count, sheet, caption, children }: BoardSlideProps) {
   const { run, view, tapLength, caption: told } = useFrame({ model, taps }, count);
-  const hasSheet = lensOf(model) !== undefined;
+  const ballots = useMemo(() => lensOf(model) && ballotsIn(runOf(model, taps.flat())), [model, taps]);
   const steps = useMemo(() => [view.items], [view]);
   const words = caption ?? (
     <p>
       <Coloured text={told} values={view.values} />
     </p>
   );
-  if (!hasSheet)
+  if (ballots === undefined)
     return (
       <section class="run" aria-label={heading}>
         <p class="stake">{heading}</p>
-        <Room>
+        <FreeSpace>
           {(size) => (
             <RunPicture {...view} size={size} step={view.moves.length} stage={{ frame: view, steps }} />
           )}
-        </Room>
+        </FreeSpace>
         <Fit max={16} class="words">
           {words}
         </Fit>
       </section>
     );
-  const ballots = ballotsIn(runOf(model, taps.flat()));
   const drawn = boardSheet(run, view.items, tapLength, {
     ballots,
     hasVerdicts: count === taps.length,

@@ -2,7 +2,7 @@
  * Connects the instructor's page to the projector and its deck, if they are open in the same browser. While the instructor's
  * page is there, all keys go to it, so that it alone sends moves to the room.
  */
-import type { Command } from "./keys.ts";
+import type { Command, Direction } from "./keys.ts";
 
 /** What a lecturer needs to know about the slide on the screen. */
 export interface Cue {
@@ -30,7 +30,7 @@ export type Message =
   | { readonly kind: "key"; readonly command: Command }
   | { readonly kind: "cue"; readonly cue: Cue }
   /** The command would have left its bounds. */
-  | { readonly kind: "edge"; readonly by: 1 | -1 }
+  | { readonly kind: "edge"; readonly by: Direction }
   // From the instructor's page.
   | { readonly kind: "instructor"; readonly isOpen: boolean }
   | { readonly kind: "turn"; readonly command: Command; readonly bounds?: Bounds }

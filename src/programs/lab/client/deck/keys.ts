@@ -9,6 +9,13 @@ export type Command =
 
 export type Direction = 1 | -1;
 
+/** What a key is about to do. */
+export interface KeyAction {
+  /** Completes “PageDown will …”. */
+  readonly words: string;
+  readonly act: () => void;
+}
+
 const commands: Readonly<Record<string, Command>> = {
   PageDown: { kind: "press", by: 1 },
   ArrowRight: { kind: "press", by: 1 },

@@ -1,5 +1,5 @@
 /** A level on a slide: first its puzzle, and then the checker's attack, one move at a press. */
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useMemo, useState } from "preact/hooks";
 import { levelNumbered, runOf, type Puzzle } from "../../../../course/board/index.ts";
 import { Briefing } from "../board/briefing.tsx";
 import type { Moves } from "../board/props.ts";
@@ -17,7 +17,7 @@ interface LevelSlideProps {
 export function LevelSlide({ level, puzzle, clicker }: LevelSlideProps) {
   const { model, goal, explanation } = puzzle;
   const [taps, setTaps] = useState<Moves>([]);
-  const isWon = runOf(model, taps.flat()).broken !== null;
+  const isWon = useMemo(() => runOf(model, taps.flat()).broken !== null, [taps]);
   const advice = useAdvice(level, taps, isWon || clicker.opensAt === "paper" ? null : 0);
   useEffect(() => void (advice?.kind === "winnable" && setTaps([...taps, advice.move])), [advice]);
   // −1 is the puzzle. The lecturer may be one move ahead of the search.

@@ -21,7 +21,8 @@ interface Size {
   readonly height: number;
 }
 
-export function Room({ children }: { readonly children: (size: Size) => ComponentChildren }) {
+/** Takes up the free space, and tells its children how large that is. */
+export function FreeSpace({ children }: { readonly children: (size: Size) => ComponentChildren }) {
   const box = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState<Size | null>(null);
   const measure = (): void => {
@@ -64,14 +65,15 @@ export function RunPicture({ size, playback, moves, step, stage, answered, revea
     );
     // What a node has sent matters less than what it has received.
     const withoutSent = plans.map((plan) => (plan.pictures.length === 0 ? { ...plan, lines: 0 } : plan));
-    const tried = zooms.flatMap((zoom) =>
-      [plans, withoutSent].flatMap((rows) => {
-        const room = { width: size.width / zoom, height: size.height / zoom };
-        const layout = layOutSlide(rows, stage.steps, room, playback);
-        return layout && (zoom === 1 || rows === plans) ? { layout, zoom } : [];
-      }),
-    );
-    return tried.toSorted((a, b) => a.layout.omitted - b.layout.omitted)[0];
+    const tries = [...zooms.map((zoom) => ({ zoom, rows: plans })), { zoom: 1, rows: withoutSent }];
+    let best;
+    for (const { zoom, rows } of tries) {
+      const room = { width: size.width / zoom, height: size.height / zoom };
+      const layout = layOutSlide(rows, stage.steps, room, playback);
+      if (layout && layout.omitted < (best?.layout.omitted ?? Infinity)) best = { layout, zoom };
+      if (best?.layout.omitted === 0) break;
+    }
+    return best;
   }, [playback, moves, size, stage?.steps]);
   if (stage && fitted)
     return (

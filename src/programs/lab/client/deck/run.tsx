@@ -10,7 +10,7 @@ import { Coloured } from "../player/panels.tsx";
 import { answersIn, choicesFrom, walkThrough, winningAnswers } from "../player/walk.ts";
 import { Fit } from "./canvas.tsx";
 import { indexOfLetter, useBeats, useStatus, type Clicker } from "./clicker.ts";
-import { Room, RunPicture, WithPlayerStyles } from "./pictures.tsx";
+import { FreeSpace, RunPicture, WithPlayerStyles } from "./pictures.tsx";
 
 interface Props {
   readonly playback: Playback;
@@ -78,7 +78,9 @@ function Picture({ playback, moves, step, stageFrom, answered, reveal }: Picture
     frame: { ...playback, rows: rowsAt(playback, moves, step), items: steps[step - stageFrom!]! },
   };
   return (
-    <Room>{(size) => <RunPicture {...{ size, playback, moves, step, stage, answered, reveal }} />}</Room>
+    <FreeSpace>
+      {(size) => <RunPicture {...{ size, playback, moves, step, stage, answered, reveal }} />}
+    </FreeSpace>
   );
 }
 

@@ -9,6 +9,7 @@ import {
   type NodeView,
 } from "../../../../course/evening/index.ts";
 import type { GameUpdate } from "../../host/room.ts";
+import type { Direction, KeyAction } from "../deck/keys.ts";
 import { pause, requestIdempotent, requestOnce } from "../room/connection.ts";
 import { RefusedError } from "../server.ts";
 import { Button } from "../ui/controls.tsx";
@@ -110,23 +111,17 @@ export function GameOnProjector({ step, roomKey, title }: Props & { readonly tit
   );
 }
 
-interface GameAction {
-  /** Completes “PageDown will …”. */
-  readonly words: string;
-  readonly act: () => void;
-}
-
-const waitFor = (what: string): GameAction => ({ words: `wait for ${what}`, act: () => undefined });
-const whileLoading = (): GameAction => waitFor("the game");
+const waitFor = (what: string): KeyAction => ({ words: `wait for ${what}`, act: () => undefined });
+const whileLoading = (): KeyAction => waitFor("the game");
 
 /** What the clicker does in the game on the instructor's page. Null once the game has nothing left in that direction. */
-export const gameKey = signal<(by: 1 | -1) => GameAction | null>(whileLoading);
+export const gameKey = signal<(by: Direction) => KeyAction | null>(whileLoading);
 
 type GameMove = { readonly kind: Press | "begin" | "show"; readonly scene?: number | null };
 
 /** The key never ends a game in which somebody still has to answer. */
-function actionIn(view: BoardView | null, by: 1 | -1, send: (move: GameMove) => void): GameAction | null {
-  const action = (words: string, move: GameMove): GameAction => ({ words, act: () => send(move) });
+function actionIn(view: BoardView | null, by: Direction, send: (move: GameMove) => void): KeyAction | null {
+  const action = (words: string, move: GameMove): KeyAction => ({ words, act: () => send(move) });
   if (view === null) return by < 0 ? null : action("start the game", { kind: "begin" });
   const { phase, wards, result, scene } = view;
   if (result === null) {

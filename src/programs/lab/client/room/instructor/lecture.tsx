@@ -4,7 +4,7 @@ import type { Course } from "../../../host/lessons.ts";
 import type { InstructorView } from "../../../host/room.ts";
 import { lessonNumber } from "../../../shared/paths.ts";
 import { openChannel, type Cue, type Message } from "../../deck/channel.ts";
-import { commandOf, type Command, type Direction } from "../../deck/keys.ts";
+import { commandOf, type Command, type Direction, type KeyAction } from "../../deck/keys.ts";
 import { Notes } from "../../deck/notes.tsx";
 import { gameKey } from "../../evening/in-room.tsx";
 import { useLoaded } from "../../ui/loading.tsx";
@@ -28,12 +28,7 @@ function cueIn(view: InstructorView): Cue | null {
   return isThere ? cue : null;
 }
 
-interface Action {
-  readonly words: string;
-  readonly act: () => void;
-}
-
-function actionFor(view: InstructorView, command: Extract<Command, { by: Direction }>): Action | null {
+function actionFor(view: InstructorView, command: Extract<Command, { by: Direction }>): KeyAction | null {
   const { by, kind } = command;
   const cue = cueIn(view);
   const planned =
@@ -54,7 +49,7 @@ function actionFor(view: InstructorView, command: Extract<Command, { by: Directi
   return (isGame && kind === "press" ? gameKey.value(by) : null) ?? planAction(view, by);
 }
 
-function planAction(view: InstructorView, by: Direction): Action | null {
+function planAction(view: InstructorView, by: Direction): KeyAction | null {
   const planned = moveOnPlan(view, asked.value, by);
   return planned && { words: planned.words, act: () => move(planned.move) };
 }

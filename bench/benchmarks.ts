@@ -20,7 +20,7 @@ export const benchmarks: Readonly<Record<string, () => Promise<void>>> = {
   lab: async () => (await import("./lab/index.ts")).lab(),
   site: async () => (await import("./site/index.ts")).site(),
   knobs: async () => (await import("./knobs.ts")).knobs(),
-  player: async () => (await import("./player.ts")).player(),
+  waits: async () => (await import("./waits/index.ts")).waits(),
   board: async () => (await import("./board.ts")).board(),
   repairs: async () => (await import("./repairs.ts")).repairs(),
   workshop: async () => (await import("./workshop/index.ts")).workshop(),

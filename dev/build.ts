@@ -47,7 +47,7 @@ const parts = {
       "src/{text,protocols,engine,course,programs/lab}/**/*.{ts,tsx,css}",
     ],
     except: neverInPages,
-    commands: ["player", "board"].map(
+    commands: ["player", "board", "levels", "knob"].map(
       (mode) => `${vite} --config src/programs/lab/client/player/vite.config.ts --mode ${mode}`,
     ),
   },
@@ -97,7 +97,10 @@ function digestOf({ sources, except = [] }: Part): string {
 
 /** A module whose source is gone must not be found by a program that still names it. */
 function removeOrphans(): void {
-  const exclude = ["dist/programs/lab/{page,player,board}/**", "dist/notebook/kernel/declarations/**"];
+  const exclude = [
+    "dist/programs/lab/{page,player,board,levels,knob}/**",
+    "dist/notebook/kernel/declarations/**",
+  ];
   const built = "dist/{api,text,protocols,engine,course,notebook,programs}/**/*.{js,d.ts}";
   for (const file of globSync(built, { cwd: root, exclude })) {
     const source = join(root, file.replace("dist", "src").replace(/\.(?:js|d\.ts)$/, ""));

@@ -1,18 +1,18 @@
-import { execFileSync, execSync, spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { root } from "../../dev/places.ts";
 import { subjectNamed } from "../../src/course/verify/index.ts";
 import { explore } from "../../src/engine/check/index.ts";
 import { families } from "../../src/protocols/models.ts";
 import { plantedBugs } from "../../test/mutants/own-protocols/bank.ts";
 import { brokenModels, correctModels, largeModels } from "../../test/mutants/plain/models.ts";
 import { formatSeconds } from "../measure.ts";
+import { buildRelease } from "../release.ts";
 import { allOrFirst, sized } from "../size.ts";
 import { unseenModels } from "./unseen.ts";
 
-const root = join(import.meta.dirname, "../..");
-const release = "509acf58";
 const maxSeconds = { before: sized(120, 1), after: 120, spin: 60 };
 
 interface Verdict {
@@ -48,14 +48,6 @@ export async function verdicts(): Promise<void> {
   } finally {
     rmSync(folder, { recursive: true });
   }
-}
-
-function buildRelease(cwd: string): string {
-  execFileSync("git", ["clone", "--quiet", "--no-checkout", root, cwd]);
-  execFileSync("git", ["checkout", "--quiet", release], { cwd });
-  // The release has dependencies of its own, and installing them also builds it.
-  execSync("npm ci", { cwd, stdio: "pipe" });
-  return cwd;
 }
 
 function verdictOf(checkout: string, name: string, seconds: number): Verdict {

@@ -1,5 +1,5 @@
 import { escapeXml } from "../../text/index.ts";
-import { withDisplay } from "../figures/index.ts";
+import { embeddedScript, withDisplay } from "../figures/index.ts";
 import { describeSheet, drawSheet } from "../figures/sheet/index.ts";
 import { imageHtml } from "../figures/still/image.ts";
 import { stillStageHtml, stillStageRoom } from "../figures/still/stage.ts";
@@ -15,8 +15,8 @@ import { boardView, layOutBoard } from "./view.ts";
 const labUrl = "http://127.0.0.1:8227/";
 
 /**
- * One of the course's levels, in which the learner is the network and breaks a faulty protocol. The lab and the static site show it
- * as a board to play on. Other viewers show a picture and a link.
+ * One of the course's levels, in which the learner is the network and breaks a faulty protocol. It displays as a board to
+ * play on, or as a picture in a viewer that runs no scripts.
  *
  * @throws RangeError if there is no such level.
  * @example
@@ -28,7 +28,7 @@ export async function level(number: number): Promise<{ readonly title: string }>
   return stillLevel(number, title, `Level ${number} · ${title}. ${puzzle.goal}`, puzzle);
 }
 
-/** The picture of a game's first position, which the lab replaces with the game that has this number. */
+/** The picture of a game's first position, which the lab or the embedded script replaces with the game that has this number. */
 export function stillLevel(
   number: number,
   title: string,
@@ -45,7 +45,8 @@ export function stillLevel(
       `<div class="paxoslab-level" data-level="${number}"><p><strong>${escapeXml(heading)}</strong></p><p>${escapeXml(briefing)}</p>` +
       diff.map((text) => `<pre>${escapeXml(text)}</pre>`).join("") +
       pictureOf(puzzle) +
-      `<p>To play, start the lab with <code>npx paxoslab lab</code>, and open <a href="${url}">level ${number}</a>.</p></div>`,
+      `<p>This is only a picture of the game. Run the cell to play it, or <a href="${url}">open it in the lab</a>.</p>` +
+      `${embeddedScript("levels")}</div>`,
     "text/plain": [
       heading,
       briefing,

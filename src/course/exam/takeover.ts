@@ -1,92 +1,58 @@
-import { itemAt, nodes, sameData, type NodeId } from "../../protocols/core/index.ts";
-import { commandsIn, multiPaxos, type MultiPaxos, type Value } from "../../protocols/multi-paxos/index.ts";
+import { sameData, type NodeId } from "../../protocols/core/index.ts";
 import { formatList } from "../../text/index.ts";
-import { Cluster } from "../scenarios/cluster.ts";
-import { idleService } from "./idle-service.ts";
-import { count, five, grid, maxBy, nameOf, notation, quorums, rankIn, renamed } from "./kind.ts";
+import { count, five, grid, maxBy, nameOf, notation, rankIn, renamed } from "./kind.ts";
 import type { Answer, Choices, Kind } from "./kind.ts";
-
-type Types = MultiPaxos<null, string, null>;
-
-interface Report {
-  readonly ballot: number;
-  readonly value: string;
-}
-/** A node's votes, by slot. */
-type Log = readonly (Report | null)[];
+import { noOp, runMultiPaxos, slots, type Log, type Report, type Term } from "./multi-paxos-run.ts";
 
 export interface Takeover {
   /** The new leader, followed by the two nodes whose promises it has. */
   readonly members: readonly NodeId[];
   readonly logs: readonly Log[];
-  /** What the leader went on to send in each slot. */
-  readonly proposed: readonly string[];
+  /** The run that leads to these logs. Its last term is the new leader's. */
+  readonly terms: readonly Term[];
 }
 
-const protocol = multiPaxos({
-  quorums,
-  service: idleService,
-  batch: { size: 1 },
-  window: 8,
-  isSticky: false,
-});
-const slots = nodes(6);
-const noOp = "no-op";
-const labelOf = (value: Value<string>): string => commandsIn(value)[0]?.command ?? noOp;
-
-/** Lets `leader` complete phase 1 with two others, at a round of at least `round`. Its *accepts* stay in flight. */
-function takeOver(cluster: Cluster<Types>, leader: NodeId, round: number, choices: Choices): Takeover {
-  const roundOf = (): number => {
-    const { role } = cluster.states[leader]!;
-    return "ballot" in role ? role.ballot.round : 0;
-  };
-  while (roundOf() < round) {
-    cluster.inFlight = [];
-    cluster.step(leader, { kind: "timer", timer: "election" });
-  }
-  const voters = choices.shuffle(five.filter((node) => node !== leader)).slice(0, 2);
-  const members = [leader, ...voters];
-  const logs = members.map((node) =>
-    slots.map((slot) => {
-      const vote = itemAt(cluster.states[node]!.log, slot);
-      return vote === null ? null : { ballot: vote.ballot.round, value: labelOf(vote.value) };
-    }),
-  );
-  for (const voter of voters) cluster.exchange(leader, voter, 2);
-  const proposed: string[] = [];
-  for (const { message } of cluster.inFlight)
-    if (message.kind === "accept") proposed[message.slot] = labelOf(message.value);
-  return { members, logs, proposed };
-}
-
-/** Three leaders in turn fill up to six slots, and reach some followers in each. No leader hears a vote, so nothing is learned. */
+/**
+ * Three leaders in turn fill up to six slots, and reach some followers in each. No leader hears a vote, so nothing is learned.
+ * This plans the run on the logs alone, which is far faster than stepping the protocol. `key` then has Multi-Paxos carry it out.
+ */
 function draw(choices: Choices): Takeover {
-  const cluster = new Cluster(protocol, five.length);
-  const commands = choices.shuffle("ABCDEFGHJKLMNPQRTUVWXY".split(""));
+  const unused = choices.shuffle("ABCDEFGHJKLMNPQRTUVWXY".split(""));
   const [last, ...earlier] = choices.shuffle(five).slice(0, 4);
+  const quorumOf = (leader: NodeId) => [
+    leader,
+    ...choices.shuffle(five.filter((node) => node !== leader)).slice(0, 2),
+  ];
+  const logs = five.map(() => slots.map((): Report | null => null));
+  const terms: Term[] = [];
   let round = 0;
   for (const leader of earlier) {
     choices.nextRound();
     round += choices.integer(1, 2);
-    const { proposed } = takeOver(cluster, leader, round, choices);
-    const length = choices.integer(4, slots.length);
+    const members = quorumOf(leader);
+    const reported = members.map((node) => logs[node]!);
+    const reports = slots.map((slot) => reportsIn(reported, slot));
+    const adopted = reports
+      .slice(0, reports.findLastIndex(({ length }) => length > 0) + 1)
+      .map((votes) => (votes.length === 0 ? noOp : highest(votes).value));
+    const commands = slots.slice(adopted.length, choices.integer(4, slots.length)).map(() => unused.pop()!);
     const isReached = five.map(() => slots.map(() => choices.chance(0.35)));
-    for (let slot = proposed.length; slot < length; slot++) {
-      const request = {
-        kind: "execute",
-        client: commands.length,
-        sequence: 1,
-        command: commands.pop()!,
-      } as const;
-      cluster.step(leader, { kind: "request", request });
-    }
-    const arriving = cluster.inFlight.filter(
-      ({ to, message }) => message.kind === "accept" && isReached[to]![message.slot],
-    );
-    for (const accept of arriving) cluster.deliver(accept);
+    for (const [slot, value] of [...adopted, ...commands].entries())
+      for (const node of five)
+        if (node === leader || isReached[node]![slot]) logs[node]![slot] = { ballot: round, value };
+    terms.push({ members, round, commands, isReached });
   }
   choices.nextRound();
-  return takeOver(cluster, last!, round + 1, choices);
+  const members = quorumOf(last!);
+  terms.push({ members, round: round + 1, commands: [], isReached: [] });
+  return { members, logs: members.map((node) => logs[node]!), terms };
+}
+
+/** @throws Error if the protocol does not arrive at the planned logs. */
+function key({ logs, terms }: Takeover): Answer {
+  const run = runMultiPaxos(terms);
+  if (!sameData(run.logs, logs)) throw new Error("Multi-Paxos did not arrive at the planned logs.");
+  return [run.proposed.join(", ")];
 }
 
 const reportsIn = (logs: readonly Log[], slot: number): readonly Report[] =>
@@ -150,7 +116,7 @@ export const takeover: Kind<Takeover, number> = {
     });
     return [!gaps.includes(slots.at(-1)!), gaps.length === aim, contested >= 1, contested >= 2, ...noRowWins];
   },
-  key: ({ proposed }) => [proposed.join(", ")],
+  key,
   rule: picking(highest),
   reasons: ({ logs }) => [explain(logs)],
   misconceptions: {

@@ -52,6 +52,7 @@ export {
   displayOf,
   withDisplay,
   tableText,
+  embeddedScript,
   installedText,
 } from "./mime.ts";
 export { type ClusterRecord, clusterTimeline } from "./plotly/cluster-timeline.ts";
@@ -83,7 +84,7 @@ export type {
 export { diagramMime, type Diagram, tipStyle } from "./diagram.ts";
 export { describeChanges, describeResult } from "./space-time/changes.ts";
 export { type Milestone, viewOf } from "./space-time/view.ts";
-export { formatKnob, valueOf, knobMime } from "./knobs/knob.ts";
+export { formatKnob, valueOf, knobMime, withKnobValues, type Rerun } from "./knobs/knob.ts";
 export { allStyles } from "./all-styles.ts";
 export { style } from "./styles.ts";
 export { judgedStyle, runsStyle, verdictStyle } from "./verdict-style.ts";

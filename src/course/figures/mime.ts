@@ -99,6 +99,12 @@ export function installedText(specifier: string, path = ""): string | null {
   return installed.get(file)!;
 }
 
+/** One of the lab's bundles, as a script for the output of a cell. It is omitted in a browser, where the lab has the same code. */
+export function embeddedScript(name: "player" | "levels" | "knob"): string {
+  const text = installedText("paxoslab/package.json", `../dist/programs/lab/${name}/${name}.js`);
+  return text === null ? "" : `<script data-player>${text.replaceAll("</script", "<\\/script")}</script>`;
+}
+
 /**
  * Attaches non-enumerable display hooks to a value, for kernels that support `Symbol.for("Jupyter.display")` and for
  * Node's console. In all other respects the value remains plain data.
@@ -174,6 +180,7 @@ const missingLibraryMessage =
   "The interactive chart needs plotly.js, which is embedded in the output of the notebook’s first Plotly figure, but that " +
   "output has not been loaded. Run the cell of the first Plotly figure again, then this one; or restart the kernel and run all cells.";
 
+/** JupyterLab and VS Code note their theme on the body. A chart that is out of the page then gets its colour when it returns. */
 const drawScript = `
 (()=>{
 const scope=document.currentScript?.parentElement??document;
@@ -183,6 +190,14 @@ box.dataset.live="";
 const target=box.querySelector(".paxoslab-plot");
 const {data,layout,config}=JSON.parse(box.querySelector('script[type="application/json"]').textContent);
 layout.font={...layout.font,color:getComputedStyle(box).color};
+const recolour=()=>{
+const {color}=getComputedStyle(box);
+if(color===""||color===layout.font.color)return;
+if(target.data)window.Plotly.relayout(target,{"font.color":color});else layout.font.color=color;
+};
+new MutationObserver(recolour).observe(document.body,{attributes:true});
+new IntersectionObserver(recolour).observe(box);
+matchMedia("(prefers-color-scheme:dark)").addEventListener("change",recolour);
 let waited=0;
 const draw=()=>{
 if(window.Plotly){target.replaceChildren();target.style.minHeight=(layout.height??420)+"px";window.Plotly.newPlot(target,data,layout,{...config,showSendToCloud:false});return}

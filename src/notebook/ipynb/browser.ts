@@ -10,6 +10,7 @@ export {
   type Notebook,
   isFolded,
   tagsOf,
+  type MimeBundle,
   unusedId,
   withIds,
   type Cell,

@@ -8,6 +8,7 @@ export {
   type CodeCell,
   type MarkdownCell,
   type MimeBundle,
+  tagsOf,
   type Notebook,
   type Output,
   type RawCell,

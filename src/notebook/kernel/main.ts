@@ -7,6 +7,7 @@ import {
   type ConnectionInfo,
 } from "./messaging/connection.ts";
 import { log } from "./host/log.ts";
+import { kernelIdVariable } from "./worker/protocol.ts";
 import { environmentOfOwnNode } from "../runtime/node.js";
 
 /**
@@ -50,10 +51,16 @@ async function main(): Promise<number> {
   }
 }
 
+/** A Jupyter server names its notebook in the environment, and the connection file after the kernel's id. */
+function idOnServer(): string {
+  const [, id = ""] = /kernel-([\da-f-]{36})\.json$/.exec(process.argv[2] ?? "") ?? [];
+  return process.env["JPY_SESSION_NAME"] === undefined ? "" : id;
+}
+
 async function serve(connection: ConnectionInfo): Promise<void> {
   const folder = process.cwd();
   enableCompileCache();
-  Object.assign(process.env, environmentOfOwnNode());
+  Object.assign(process.env, environmentOfOwnNode(), { [kernelIdVariable]: idOnServer() });
   const { CellSupervisor } = await import("./host/cell-supervisor.ts");
   const cells = new CellSupervisor({ folder, memoryLimitMb: memoryLimitMb() });
   // Load the server and the compiler while the cell process is starting.

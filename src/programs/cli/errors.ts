@@ -99,3 +99,6 @@ const reasonsByCode: Readonly<Record<string, string>> = {
   EDQUOT: "the disk quota is exceeded",
   EFBIG: "the file is too large for this file system",
 };
+
+/** Prints a warning to standard error, because the report may be on standard output. */
+export const warn = (message: string): void => void process.stderr.write(`paxoslab: ${message}\n`);

@@ -74,6 +74,7 @@ if there is no such cell. A value is parsed as JSON, as in -p 'nodes=["A", "B"]'
 const helpText = `
 Nothing is written without --out or --in-place. Later notebooks still run when one fails.
 The cell tags "remove-cell", "remove-input" and "remove-output" affect only the HTML page.
+With "hide-" in place of "remove-", the page folds that part.
 `;
 
 function isScript(path: string): boolean {

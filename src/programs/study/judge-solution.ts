@@ -9,7 +9,9 @@ import {
   loadExercise,
   Misbehaviour,
   allowedImports,
+  referenceOf,
   withFormerFeedback,
+  type AnyExercise,
   type CapturePrinted,
   type CaseResult,
   type JudgeOptions,
@@ -100,6 +102,31 @@ export async function judgeSolution(
     if (error instanceof Misbehaviour) return { kind: "does not load", sentence: error.message };
     throw error;
   }
+}
+
+const sample = `export function f(a: readonly number[], { b }: { b: number }): object | null {
+  for (const c of a) if (c > b) return { kind: "x", c: [...a].map((d) => d + 1) };
+  return null;
+}`;
+
+/**
+ * Judges the reference while the learner is still typing, and discards the verdict. That loads the parsers and lets V8 compile
+ * the judge. No code of the learner runs.
+ */
+export async function rehearse(
+  exercise: AnyExercise,
+  load: LoadModule,
+  isTooLate: () => boolean,
+): Promise<void> {
+  const port = anyPort(exercise.port);
+  await Promise.all(Object.keys(allowedImports(port)).map(load));
+  // A task that has arrived during the loading gets its turn first.
+  await new Promise((resolve) => setTimeout(resolve));
+  if (isTooLate()) return;
+  prepareSubmission(sample, { ...port, exports: ["f"] }, markMessages);
+  const reference = referenceOf(exercise);
+  if (reference === undefined || exercise.isStaged === true) return;
+  judge(exercise, inProcess(port, reference), { seed: 1, survives: () => true });
 }
 
 /** One question to a project may take thousands of steps, each of which has its own limits. */

@@ -16,6 +16,7 @@ import {
 import { defaultWorkFolder, exercisesHere, solutionFile } from "./folders.ts";
 import { afterAttempt } from "./progress-record.ts";
 import { noteProgress, ProgressError } from "./progress.ts";
+import { ReadyChecker } from "./ready-checker.ts";
 import { isUntouched } from "./stubs.ts";
 import { solutionPath } from "./reference-solutions.ts";
 import { migrateSolutions } from "./migrate-solutions.ts";
@@ -93,10 +94,13 @@ async function checkOwnFile(slug: string, options: CheckOptions): Promise<Checke
   return displayed(checked);
 }
 
+/** Whoever has checked a solution is likely to change it and to check it again. */
+const checker = new ReadyChecker();
+
 /** Skips an unedited stub, because a learner who runs a whole lesson does not want a list of the stub's failures. */
 async function checkUnlessStub(slug: string, file: string, options: CheckOptions): Promise<Checked> {
   const isStub = !existsSync(file) || (await isUntouched(slug, file));
-  return isStub ? notBegun(slug, file, howToBegin(slug, file)) : checkFile(slug, file, options);
+  return isStub ? notBegun(slug, file, howToBegin(slug, file)) : checker.check(slug, file, options);
 }
 
 /** Instructions for frontends other than the lab, which has a page for each exercise. */

@@ -169,8 +169,34 @@ export async function isAsHandedOut(file: string, limit?: FileLimit): Promise<bo
   return (await noteIn(dirname(file)))?.[basename(file)] === digestOf(text) || isOfCourse(text);
 }
 
+/** How to tell whether the learner has edited a kind of file. */
+export interface Comparison {
+  /** What to record about a text that is handed out. */
+  readonly digestOf: (text: string) => string;
+  /** @param recorded the digest of the version from which the copy was made, if it is known. */
+  readonly stateOf: (
+    copy: string,
+    text: string,
+    recorded: string | undefined,
+  ) => "current" | "outdated" | "edited";
+}
+
+export const digestOf = (text: string): string => textDigest(text).slice(0, 8);
+
+const byText: Comparison = {
+  digestOf,
+  stateOf(copy, text, recorded) {
+    if (digestOf(copy) === digestOf(text)) return "current";
+    return recorded === digestOf(copy) || isOfCourse(copy) ? "outdated" : "edited";
+  },
+};
+
 /** Overwrites each unedited file with its current version, and records the new digests. */
-export async function updateUntouched(folder: string, files: ExerciseFiles): Promise<void> {
+export async function updateUntouched(
+  folder: string,
+  files: ExerciseFiles,
+  comparison = byText,
+): Promise<void> {
   const before = await noteIn(folder);
   if (before === null)
     process.stderr.write(`paxoslab: ${join(folder, noteName)} is damaged and will be rewritten.\n`);
@@ -181,10 +207,9 @@ export async function updateUntouched(folder: string, files: ExerciseFiles): Pro
     // An unreadable file cannot be one that was handed out.
     const here = await readText(file).catch(() => null);
     if (here === null) continue;
-    const isCurrent = digestOf(here) === digestOf(text);
-    if (!isCurrent && !(await isAsHandedOut(file))) continue;
-    if (!isCurrent) await writeAtomically(file, text);
-    note[name] = digestOf(text);
+    const state = comparison.stateOf(here, text, note[name]);
+    if (state === "outdated") await writeAtomically(file, text);
+    if (state !== "edited") note[name] = comparison.digestOf(text);
   }
   if (!isDeepStrictEqual(note, before))
     await writeAtomically(join(folder, noteName), `${JSON.stringify(note)}\n`);
@@ -202,8 +227,6 @@ async function noteIn(folder: string): Promise<Partial<Record<string, string>> |
     return null;
   }
 }
-
-const digestOf = (text: string): string => textDigest(text).slice(0, 8);
 
 /** The abbreviated git blob id of a text. */
 export const idOf = (text: string): string => {

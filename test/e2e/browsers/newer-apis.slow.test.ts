@@ -51,8 +51,13 @@ describe("the oldest supported browsers have every API that is used", () => {
   const scriptIn = (html: string): string => /<script>([^]*?)<\/script>/.exec(html)![1]!;
 
   test.for<readonly [string, () => string]>([
-    ["the embedded board", () => readFileSync(join(root, "dist/programs/lab/board/board.js"), "utf8")],
-    ["the embedded player", () => readFileSync(join(root, "dist/programs/lab/player/player.js"), "utf8")],
+    ...["board", "player", "levels", "knob"].map(
+      (name) =>
+        [
+          `the embedded ${name}`,
+          () => readFileSync(join(root, `dist/programs/lab/${name}/${name}.js`), "utf8"),
+        ] as const,
+    ),
     ["the service worker", () => String(withServiceWorker(new Map()).get("service-worker.js"))],
     ["the frame for outputs", () => scriptIn(framePage(Buffer.alloc(0)))],
     ["diagrams", () => diagramScript],

@@ -82,7 +82,7 @@ export async function startJupyterLab(home: string, args: readonly string[]): Pr
 }
 
 interface JupyterApp {
-  readonly commands: { execute(command: string): Promise<unknown> };
+  readonly commands: { execute(command: string, args?: object): Promise<unknown> };
   readonly shell: {
     readonly currentWidget: {
       readonly content: { activeCellIndex: number };
@@ -94,9 +94,9 @@ interface JupyterApp {
 
 declare const jupyterapp: JupyterApp | undefined;
 
-/** Opens a notebook of the work folder, and waits for its kernel. */
+/** Opens a notebook of the work folder, and no other, and waits for its kernel. */
 export async function openNotebook(page: Page, { url }: RunningServer, path: string): Promise<void> {
-  await page.goto(`${url.origin}/lab/tree/${path}${url.search}`);
+  await page.goto(`${url.origin}/lab/tree/${path}${url.search}&reset`);
   await page.waitForFunction((wanted) => {
     const panel = typeof jupyterapp === "undefined" ? null : jupyterapp.shell.currentWidget;
     return panel?.context?.path === wanted && panel.sessionContext?.session?.kernel?.status === "idle";
@@ -111,3 +111,10 @@ export async function runAboveAndSave(page: Page, index: number): Promise<void> 
     await jupyterapp!.commands.execute("docmanager:save");
   }, index);
 }
+
+/** Carries out one of JupyterLab's commands, as its menus do. */
+export const command = async (page: Page, name: string, args: object = {}): Promise<void> =>
+  page.evaluate(async (asked) => void (await jupyterapp!.commands.execute(asked.name, asked.args)), {
+    name,
+    args,
+  });

@@ -1,6 +1,16 @@
 import { escapeXml } from "../../../text/index.ts";
+import { embeddedScript } from "../mime.ts";
 import { findHost } from "../show.ts";
-import { knobMime, formatKnob, valueOf, type Knob, type KnobValue, type KnobValues } from "./knob.ts";
+import {
+  knobMime,
+  formatKnob,
+  valueOf,
+  type Knob,
+  type KnobValue,
+  type KnobValues,
+  knobValuesKey,
+  type Rerun,
+} from "./knob.ts";
 
 /** The values that a numeric `knob` offers. */
 export interface KnobRange {
@@ -16,8 +26,8 @@ export interface KnobRange {
 }
 
 /**
- * Declares an adjustable value. The lab shows a slider, switch or menu beside the cell's figure and reruns the cell
- * as the value changes. Other hosts use the initial value, and say how to change it in the code.
+ * Declares an adjustable value. The lab, and JupyterLab with our kernel, show a slider, switch or menu beside the cell's figure
+ * and rerun the cell as the value changes. Other hosts use the initial value, and say how to change it in the code.
  *
  * @throws RangeError if the initial value is not one of the possible values.
  * @example
@@ -39,8 +49,19 @@ export function knob(label: string, values: KnobRange | boolean | readonly strin
   return valueOf(created, currentKnobValues());
 }
 
-/** What a notebook frontend other than the lab shows in place of the control. */
-const knobHtml = (knob: Knob): string =>
+/** Our kernel offers this function, which returns null unless a Jupyter server has started the kernel. */
+const rerunKey = Symbol.for("paxoslab.rerun");
+
+function knobHtml(knob: Knob): string {
+  const rerun = (globalThis as { [rerunKey]?: () => Rerun | null })[rerunKey]?.();
+  if (!rerun) return instructions(knob);
+  // "<" could end the script element early.
+  const json = JSON.stringify({ knob, rerun }).replaceAll("<", "\\u003c");
+  return `<div class="paxoslab-knob">${instructions(knob)}<script type="application/json">${json}</script>${embeddedScript("knob")}</div>`;
+}
+
+/** What a viewer shows if it cannot rerun the cell. */
+const instructions = (knob: Knob): string =>
   `<p><strong>${escapeXml(formatKnob(knob))}</strong>. To change it, edit ` +
   `${code(`knob(${JSON.stringify(knob.label)}, …)`)} in this cell and run the cell again: ${howToChange(knob)}.</p>`;
 
@@ -57,11 +78,8 @@ function howToChange(knob: Knob): string {
 
 const code = (text: string): string => `<code>${escapeXml(text)}</code>`;
 
-/** The global under which the lab stores the values that the reader has set. */
-const knobValuesKey = Symbol.for("paxoslab.knobs");
-
 function currentKnobValues(): KnobValues {
-  return (globalThis as { [knobValuesKey]?: KnobValues })[knobValuesKey] ?? {};
+  return (Reflect.get(globalThis, Symbol.for(knobValuesKey)) as KnobValues | undefined) ?? {};
 }
 
 function createKnob(label: string, values: KnobRange | boolean | readonly string[]): Knob {

@@ -33,6 +33,23 @@ export type KnobValues = Readonly<Record<string, KnobValue>>;
 
 export const knobMime = "application/vnd.paxoslab.knob+json";
 
+/** Names the global symbol under which `knob` finds the values that the reader has set. */
+export const knobValuesKey = "paxoslab.knobs";
+
+/** How a script in a cell's output can run that cell again. */
+export interface Rerun {
+  /** The kernel's id on the Jupyter server. */
+  readonly kernel: string;
+  /** The cell as an async function, whose declarations leave the notebook's variables alone. */
+  readonly code: string;
+}
+
+/** Code that calls the function of a {@link Rerun} with these values of its knobs. */
+export function withKnobValues(code: string, values: KnobValues): string {
+  const place = `globalThis, Symbol.for("${knobValuesKey}")`;
+  return `Reflect.set(${place}, ${JSON.stringify(values)});\nawait (${code})().finally(() => Reflect.deleteProperty(${place}));`;
+}
+
 /** The value that the reader has set, or the initial value if none is set or it is not valid for this knob. */
 export function valueOf(knob: Knob, values: KnobValues): KnobValue {
   const value = Object.hasOwn(values, knob.label) ? values[knob.label] : undefined;

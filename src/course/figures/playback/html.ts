@@ -1,7 +1,7 @@
 import type { Move, Playback } from "./data.ts";
 import { changesIn } from "./changes.ts";
 import { sheetAt } from "./listing.ts";
-import { installedText } from "../mime.ts";
+import { embeddedScript } from "../mime.ts";
 import { drawSheet } from "../sheet/draw.ts";
 import { describeSheet } from "../sheet/words.ts";
 import { imageHtml } from "../still/image.ts";
@@ -19,7 +19,7 @@ export function playbackHtml(playback: Playback): string {
   const json = JSON.stringify(playback).replaceAll("<", "\\u003c");
   return (
     `<div class="paxoslab-player"><script type="application/json">${json}</script>` +
-    `${stillHtml(playback)}${playerScript()}</div>`
+    `${stillHtml(playback)}${embeddedScript("player")}</div>`
   );
 }
 
@@ -97,10 +97,4 @@ function narrate(shown: Playback): Narration {
   const steps = moves.map(({ text, loss }) => (loss === undefined ? text : `${text} ${loss}`));
   const ending = situation?.question ?? situation?.ending?.text;
   return { title: goal ?? title, steps, ending, note, shown, moves };
-}
-
-/** The standalone player bundle. It is omitted when this code runs in a browser, where the lab supplies the player. */
-function playerScript(): string {
-  const text = installedText("paxoslab/package.json", "../dist/programs/lab/player/player.js");
-  return text === null ? "" : `<script data-player>${text.replaceAll("</script", "<\\/script")}</script>`;
 }

@@ -1,4 +1,4 @@
-/** "Beat the checker" in a notebook: the game itself where the lab can show it, and otherwise its judge. */
+/** "Beat the checker" in a notebook: the game itself, and its judge for rules that are written in cells. */
 import { formatList } from "../../../text/index.ts";
 import { captionOf } from "../../board/captions.ts";
 import { runOf } from "../../board/run.ts";
@@ -12,7 +12,7 @@ import { coverageOf, positionAfter, rounds } from "./rounds.ts";
 
 /**
  * The game in which the learner repairs a vote, rule by rule, until it is Paxos. The lab and the static site show it with the
- * learner's saved progress. Other viewers show a picture and a link.
+ * learner's saved progress. A viewer that runs no scripts shows a picture.
  *
  * @example
  * show(beatTheChecker());

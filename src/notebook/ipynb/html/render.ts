@@ -46,7 +46,7 @@ export async function renderHtml(notebook: Notebook, options: RenderOptions = {}
   const headings: Heading[] = [];
   const cells = notebook.cells
     .flatMap(withoutRemovedParts)
-    .map((cell) => renderCell(cell, markdown, headings));
+    .map((cell) => foldedIf(hasTag(cell, "hide-cell"), "Hidden cell", renderCell(cell, markdown, headings)));
   const body = await inlineImages(cells.join("\n"), options.folder);
   const title = headings[0]?.title ?? options.fallbackTitle ?? "Notebook";
   const hasFormulas = body.includes('class="katex');
@@ -78,14 +78,19 @@ ${hasFigures ? `<script>(${drawFigures.toString()})()</script>` : ""}
 `;
 }
 
-/** Applies the tags `remove-cell`, `remove-input` and `remove-output`, which are also written with an underscore. */
+/** Jupyter Book's tags are also written with an underscore. */
+const hasTag = (cell: Cell, tag: `${"remove" | "hide"}-${"cell" | "input" | "output"}`): boolean =>
+  tagsOf(cell).some((own) => own.replace("_", "-") === tag);
+
 function withoutRemovedParts(cell: Cell): readonly Cell[] {
-  const tags = new Set(tagsOf(cell).map((tag) => tag.replace("_", "-")));
-  if (tags.has("remove-cell")) return [];
-  if (cell.cell_type !== "code") return tags.has("remove-input") ? [] : [cell];
-  const source = tags.has("remove-input") ? "" : cell.source;
-  return [{ ...cell, source, outputs: tags.has("remove-output") ? [] : cell.outputs }];
+  if (hasTag(cell, "remove-cell")) return [];
+  if (cell.cell_type !== "code") return hasTag(cell, "remove-input") ? [] : [cell];
+  const source = hasTag(cell, "remove-input") ? "" : cell.source;
+  return [{ ...cell, source, outputs: hasTag(cell, "remove-output") ? [] : cell.outputs }];
 }
+
+const foldedIf = (isHidden: boolean, title: string, html: string): string =>
+  isHidden && html !== "" ? `<details class="folded"><summary>${title}</summary>${html}</details>` : html;
 
 /** The table of contents, which is empty if there are fewer than two sections. */
 function renderContents(headings: readonly Heading[]): string {
@@ -106,7 +111,11 @@ function renderCell(cell: Cell, markdown: MarkdownRenderer, headings: Heading[])
     case "markdown": {
       const rendered = markdown.render(cell.source, [], cell.attachments);
       headings.push(...rendered.headings);
-      return `<section class="prose">${rendered.html}</section>`;
+      return foldedIf(
+        hasTag(cell, "hide-input"),
+        "Hidden text",
+        `<section class="prose">${rendered.html}</section>`,
+      );
     }
     case "raw":
       return `<pre class="raw">${escapeHtml(cell.source)}</pre>`;
@@ -120,10 +129,10 @@ function renderCodeCell(cell: CodeCell, markdown: MarkdownRenderer): string {
   const count = cell.execution_count ?? " ";
   const outputs = cell.outputs.map((output) => renderOutput(output, markdown)).join("\n");
   const code = `<pre class="source" data-count="[${count}]"><code>${highlightCode(cell.source, "typescript")}</code></pre>`;
-  const source = isFolded(cell) ? `<details><summary>${foldedTitle(cell)}</summary>${code}</details>` : code;
+  const source = foldedIf(isFolded(cell) || hasTag(cell, "hide-input"), foldedTitle(cell), code);
   return `<section class="code">
 ${cell.source.trim() === "" ? "" : source}
-${outputs === "" ? "" : `<div class="outputs">${outputs}</div>`}
+${outputs === "" ? "" : foldedIf(hasTag(cell, "hide-output"), "Output", `<div class="outputs">${outputs}</div>`)}
 </section>`;
 }
 

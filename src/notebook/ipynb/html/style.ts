@@ -73,8 +73,8 @@ section.code { margin: 1.4em 0; }
 .source { position: relative; background: var(--code); border: 1px solid var(--line); border-radius: 6px; }
 .source::before { content: attr(data-count); float: right; position: relative; background: inherit; color: var(--quiet); padding-left: .5rem; margin-left: .5rem; user-select: none; }
 @media (max-width: 40rem) { .source::before { float: none; display: block; } .source pre, .prose pre { white-space: pre-wrap; overflow-wrap: anywhere; } }
-section.code summary { color: var(--quiet); font-size: .9rem; cursor: pointer; }
-section.code [open] > summary { margin-bottom: .4rem; }
+.folded > summary, section.code summary { color: var(--quiet); font-size: .9rem; cursor: pointer; }
+.folded[open] > summary, section.code [open] > summary { margin-bottom: .4rem; }
 .outputs { margin-top: .5rem; padding-left: 1rem; border-left: 3px solid var(--line); }
 .outputs pre { max-height: 40rem; padding: .3rem 0; white-space: pre-wrap; overflow-wrap: anywhere; }
 .outputs .stderr { background: var(--warn); padding: .5rem .75rem; border-radius: 4px; }

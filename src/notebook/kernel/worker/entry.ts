@@ -11,13 +11,13 @@ import { installTypeScriptEntries, shell } from "./child-processes.ts";
 import { CommRegistry, sendComm } from "./comms.ts";
 import type { KernelParts } from "./compatibility/kernel.ts";
 import { asCell, currentCell, currentScope, resourcesOfCell, Constants } from "./current-cell.ts";
-import { describeError, describeUncaught, installStackTraces } from "./stack.ts";
+import { describeError, describeUncaught, installStackTraces, scriptName, scripts } from "./stack.ts";
 import { render } from "./display/render.ts";
 import { Displays } from "./display/show.ts";
 import * as templates from "./display/templates.ts";
 import { captureOutput, receiveFromKernel, sendFromCell, sendToKernel } from "./kernel-link.ts";
 import { ProgressBars, progressWith } from "./progress.ts";
-import { kernelGlobal, type MimeBundle } from "./protocol.ts";
+import { kernelGlobal, kernelIdVariable, type MimeBundle } from "./protocol.ts";
 import { missingImports } from "./preflight.ts";
 import { installFunctionTexts, provideScopes, redirectScopes, shadowingCalls } from "./shadowed-globals.ts";
 import { confirm, InputNotSupportedError, installStandardInput, mailbox, prompt } from "./standard-input.ts";
@@ -39,6 +39,15 @@ const comms = new CommRegistry();
 const runs = new CellRuns(displays, bars);
 // The debugger renders values in the same way as cells.
 Object.defineProperty(globalThis, Symbol.for("paxoslab.render"), { value: render });
+
+/** Lets a library put a control into an output, whose script runs the current cell again through the Jupyter server. */
+function rerun(): { readonly kernel: string; readonly code: string } | null {
+  const id = process.env[kernelIdVariable];
+  const source = scripts.get(scriptName({ id: currentCell() }))?.source;
+  const code = id && source && lazyRequire("language/as-function").asFunction(source);
+  return code ? { kernel: id, code } : null;
+}
+Object.defineProperty(globalThis, Symbol.for("paxoslab.rerun"), { value: rerun });
 
 // The globals of cells. They are properties of the global object, so a cell may declare the same names.
 const globals: Omit<typeof declared, "Deno"> = {

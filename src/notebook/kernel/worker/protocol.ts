@@ -224,3 +224,6 @@ export function asWritten(text: string): string {
   }
   return withoutAliases(restored + text.slice(from));
 }
+
+/** This environment variable tells the cell process the kernel's id on a Jupyter server. It is empty without one. */
+export const kernelIdVariable = "PAXOSLAB_KERNEL_ID";

@@ -24,11 +24,8 @@ import {
   type Member,
   type RosteredReport,
 } from "../../grader/index.ts";
-import { cannotBeRead, CliError } from "../errors.ts";
+import { cannotBeRead, CliError, warn } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
-
-/** Prints a warning to standard error, because the report may be on standard output. */
-export const warn = (message: string): void => void process.stderr.write(`paxoslab: ${message}\n`);
 
 export const fileError = (message: string, cause?: unknown): CliError =>
   new CliError(message, gradeExitCode.file, { cause });

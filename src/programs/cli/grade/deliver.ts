@@ -22,9 +22,9 @@ import {
 } from "../../grader/index.ts";
 import type { Shard } from "../arguments.ts";
 import { givenTexts } from "../../study/reference-solutions.ts";
-import { badUsage, CliError, cannotBeWritten } from "../errors.ts";
+import { badUsage, CliError, cannotBeWritten, warn } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
-import { warn, fileError } from "./course.ts";
+import { fileError } from "./course.ts";
 
 export interface GradeFlags {
   readonly exercise?: readonly string[];

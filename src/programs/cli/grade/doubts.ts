@@ -12,7 +12,7 @@ import {
   type RosteredReport,
 } from "../../grader/index.ts";
 import { gradeExitCode } from "../exit-codes.ts";
-import { warn } from "./course.ts";
+import { warn } from "../errors.ts";
 import type { GradeFlags } from "./deliver.ts";
 
 interface Run {

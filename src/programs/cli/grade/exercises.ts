@@ -2,8 +2,7 @@
 import { catalogue } from "../../../course/judge/index.ts";
 import { findSubmissions, readParts, type Course } from "../../grader/index.ts";
 import { isOfCourse } from "../../study/stubs.ts";
-import { badUsage } from "../errors.ts";
-import { warn } from "./course.ts";
+import { badUsage, warn } from "../errors.ts";
 
 /** The exercises of `--exercise`, in the order of the course. */
 export function namedExercises(names: readonly string[]): readonly string[] {

@@ -13,9 +13,9 @@ import {
 } from "../../../notebook/files/index.ts";
 import { pluralise } from "../../../text/index.ts";
 import { oneLine } from "../../grader/index.ts";
-import { cannotBeRead, CliError, describeFileError } from "../errors.ts";
+import { cannotBeRead, CliError, describeFileError, warn } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
-import { fileError, readUserFile, loadRoster, warn } from "./course.ts";
+import { fileError, readUserFile, loadRoster } from "./course.ts";
 import { searchNames, type Occurrence, type SearchResult } from "./name-search.ts";
 import { findPersonalData, type PersonalData } from "./personal-data.ts";
 

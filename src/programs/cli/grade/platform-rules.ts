@@ -5,7 +5,8 @@ import * as v from "valibot";
 import { isTime } from "../../grader/course/times.ts";
 import { Deadline, oneLine, type ClassReport, type Course, type Format } from "../../grader/index.ts";
 import type { BundledCourse } from "./bundled-course.ts";
-import { readUserFile, warn } from "./course.ts";
+import { warn } from "../errors.ts";
+import { readUserFile } from "./course.ts";
 import type { GradeFlags } from "./deliver.ts";
 
 /**

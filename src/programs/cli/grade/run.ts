@@ -27,7 +27,7 @@ import {
   type RosteredReport,
 } from "../../grader/index.ts";
 import { givenTexts } from "../../study/reference-solutions.ts";
-import { badUsage, CliError, describeFileError, cannotBeWritten } from "../errors.ts";
+import { badUsage, CliError, describeFileError, cannotBeWritten, warn } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 import { ProgressLine } from "../terminal.ts";
 import {
@@ -36,7 +36,6 @@ import {
   rejectUnknownStudents,
   withWholeRoster,
   loadRoster,
-  warn,
   fileError,
 } from "./course.ts";
 import { doubtsOfRun, exitCodeOf } from "./doubts.ts";

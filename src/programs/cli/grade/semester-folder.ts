@@ -16,8 +16,8 @@ import {
   type Member,
   type Semester,
 } from "../../grader/index.ts";
-import { CliError } from "../errors.ts";
-import { loadCourse, fileError, loadRoster, warn } from "./course.ts";
+import { CliError, warn } from "../errors.ts";
+import { loadCourse, fileError, loadRoster } from "./course.ts";
 import { readReport } from "./stored-reports.ts";
 
 /** The paths within a semester folder. */

@@ -21,9 +21,9 @@ import {
   type GradedHomework,
   type Homework,
 } from "../../grader/index.ts";
-import { badUsage } from "../errors.ts";
+import { badUsage, warn } from "../errors.ts";
 import { gradeExitCode } from "../exit-codes.ts";
-import { orFileError, warn, fileError } from "./course.ts";
+import { orFileError, fileError } from "./course.ts";
 import { writeReport, write } from "./deliver.ts";
 import { exitCodeOf } from "./doubts.ts";
 import { differencesText } from "./run.ts";

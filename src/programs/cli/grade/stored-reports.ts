@@ -7,7 +7,8 @@ import {
   type ClassReport,
   type Member,
 } from "../../grader/index.ts";
-import { orFileError, readUserFile, warn } from "./course.ts";
+import { warn } from "../errors.ts";
+import { orFileError, readUserFile } from "./course.ts";
 
 export async function readReport(path: string): Promise<ClassReport> {
   const report = await readUserFile(path, parseReport);

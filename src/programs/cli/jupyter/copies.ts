@@ -19,6 +19,7 @@ import type { KernelSpec } from "../../../notebook/kernel/client/index.ts";
 import { packageRoot } from "../../study/package-root.ts";
 import { layOut, linkPackage, updateExercise, updateUntouched } from "../../study/stubs.ts";
 import { rewriteLinks } from "../manual-links.ts";
+import { byCells } from "./by-cells.ts";
 import { withFigures } from "./figures.ts";
 
 /** The subfolder of the work folder with JupyterLab's copies of the lessons. The lab keeps its own, in another format. */
@@ -64,7 +65,7 @@ async function copyLessons(destination: Destination): Promise<void> {
     texts[name] = serializeNotebook(withKernel({ ...lesson, cells }, kernel));
     if (!existsSync(join(folder, name))) await writeAtomically(join(folder, name), texts[name]);
   }
-  await updateUntouched(folder, texts);
+  await updateUntouched(folder, texts, byCells);
   for (const name of Object.keys(texts)) await selectKernel(join(folder, name), kernel);
 }
 

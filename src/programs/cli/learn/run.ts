@@ -1,3 +1,4 @@
+import { enableCompileCache } from "node:module";
 import { resolve } from "node:path";
 import { emitKeypressEvents, type Key as Press } from "node:readline";
 import { catalogue } from "../../../course/judge/index.ts";
@@ -5,7 +6,6 @@ import { isSamePath } from "../../../notebook/files/index.ts";
 import {
   advance,
   afterAttempt,
-  checkFile,
   emptySession,
   exercisesHere,
   hintsOf,
@@ -29,6 +29,7 @@ import {
 import { withRunPage } from "../../study/failure-files.ts";
 import { courseExercises, defaultWorkFolder, shownPath } from "../../study/folders.ts";
 import { rungText } from "../../study/ladder.ts";
+import { ReadyChecker } from "../../study/ready-checker.ts";
 import { followLadder } from "../../study/terminal-ladder.ts";
 import { withHint } from "../../study/progress-record.ts";
 import { badUsage, CliError, describeFileError } from "../errors.ts";
@@ -94,6 +95,7 @@ export async function learn(slug: string | undefined, { dir, course }: LearnFlag
   if (!process.stdin.isTTY || !process.stdout.isTTY) {
     throw badUsage(noTerminal(process.env, process.platform));
   }
+  enableCompileCache();
   await migrateSolutions();
   const exercises =
     dir === undefined || isSamePath(resolve(dir), courseExercises) ? exercisesHere() : resolve(dir);
@@ -120,6 +122,7 @@ class LearnLoop {
     () => this.#dispatch({ kind: "saved" }),
     (error) => this.#end.reject(error),
   );
+  readonly #checker = new ReadyChecker();
   readonly #end = Promise.withResolvers<number>();
   #session: Session = emptySession;
   /** Aborts the running check when a later save makes it obsolete. */
@@ -144,6 +147,7 @@ class LearnLoop {
     } finally {
       this.#watcher.stop();
       this.#latestCheck.abort();
+      this.#checker.close();
       closeScreen();
       for (const signal of signals) process.off(signal, stop);
     }
@@ -219,7 +223,7 @@ class LearnLoop {
     });
     const [typeErrors, checked] = await Promise.all([
       typeErrorsFirst(file),
-      checkFile(slug, file, { signal, work: defaultWorkFolder(), ...ladder }).then(withRunPage),
+      this.#checker.check(slug, file, { signal, work: defaultWorkFolder(), ...ladder }).then(withRunPage),
     ]);
     if (signal.aborted) return;
     this.#session = { ...this.#session, ladder: [] };

@@ -6,6 +6,7 @@ import {
   unusedId,
   withIds,
   type Cell,
+  type MimeBundle,
   type Notebook,
   type Output as StoredOutput,
   readQuestion,
@@ -183,10 +184,18 @@ export const withOurMetadata = (metadata: Cell["metadata"], labEntry: object): C
  */
 function storedOutput(output: Output): StoredOutput {
   if (output.output_type !== "display_data" && output.output_type !== "execute_result") return output;
-  const { displayId, ...kept } = output;
+  const { displayId, ...rest } = output;
+  const kept = { ...rest, data: withoutLevelScript(rest.data) };
   return displayId === undefined
     ? kept
     : { ...kept, metadata: { ...kept.metadata, paxoslab: { displayId } } };
+}
+
+/** The script of a level is large, and only other viewers need it. */
+function withoutLevelScript(data: MimeBundle): MimeBundle {
+  const html = data["text/html"];
+  if (levelIn(html) === null) return data;
+  return { ...data, "text/html": String(html).replace(/<script data-player>.*<\/script>/s, "") };
 }
 
 function clientOutput(output: StoredOutput): Output {

@@ -25,7 +25,9 @@ describe("renderHtml", () => {
   it("folds cells that are marked source_hidden", async () => {
     const drawing = { ...codeCell("draw()"), metadata: { jupyter: { source_hidden: true } } };
     const page = await renderHtml(notebookOf(codeCell("vote()"), drawing));
-    expect(page.match(/<details><summary>Supporting code<\/summary><pre class="source"/g)).toHaveLength(1);
+    expect(
+      page.match(/<details class="folded"><summary>Supporting code<\/summary><pre class="source"/g),
+    ).toHaveLength(1);
   });
 
   it("references no external resources", async () => {
@@ -126,4 +128,22 @@ it.each([
   const code = codeCell("theCode", [shown({ "text/plain": "theOutput" })], [tag]);
   const page = await renderHtml(notebookOf(prose, code));
   expect(page.match(/the(?:Prose|Code|Output)/g) ?? []).toEqual(expected);
+});
+
+it.each([
+  ["hide-cell", ["theProse", "theCode", "theOutput"]],
+  ["hide_input", ["theProse", "theCode"]],
+  ["hide-output", ["theOutput"]],
+])("renderHtml folds, of cells tagged %s, %j", async (tag, expected) => {
+  const prose = { ...markdownCell("theProse"), metadata: { tags: [tag] } };
+  const code = codeCell("theCode", [shown({ "text/plain": "theOutput" })], [tag]);
+  const page = await renderHtml(notebookOf(prose, code));
+  const parts = /the(?:Prose|Code|Output)/g;
+  expect(
+    page
+      .match(/<details class="folded">.*?<\/details>/gs)!
+      .join("")
+      .match(parts),
+  ).toEqual(expected);
+  expect(page.match(parts)).toHaveLength(3);
 });

@@ -44,14 +44,15 @@ function stored(output: Output): readonly Output[] {
   if (output.output_type === "stream") return [{ ...output, text: overwriteLines(output.text) }];
   if (!("data" in output)) return [output];
   const drawing = drawingOf(output);
-  const { "text/plain": text = "", "text/html": html = "", "text/markdown": markdown } = output.data;
+  const { "text/plain": text = "", "text/markdown": markdown } = output.data;
+  const html = withoutBundles(output.data["text/html"]) ?? "";
   const hasGame = drawing?.kind === "player" && isGame(drawing);
   // How long the checker searched, and how far until it found something, differs from run to run. Pictures show what nodes know.
   const summary = String(text)
     .split(/\n\n(?:At the end|Bounds)\b/, 1)[0]!
     .replaceAll(/\n[ │]+↳ .*/g, "");
   // Hosting pages use no scripts and styles of notebooks.
-  const isPlainHtml = drawing === null && html !== "" && !/<(?:script|style)/.test(String(html));
+  const isPlainHtml = drawing === null && html !== "" && !/<(?:script|style)/.test(html);
   const bundle = hasGame ? {} : labBundle(output.data, drawing, isPlainHtml);
   const data = {
     "text/plain": hasGame ? `${summary}\n\n${gameCaption}` : summary,
@@ -73,12 +74,16 @@ function labBundle(data: MimeBundle, drawing: Drawing | null, isPlainHtml: boole
   const custom = Object.fromEntries(
     Object.entries(data).filter(([type]) => type.startsWith("application/vnd.")),
   );
-  const html = data["text/html"] as string | undefined;
+  const html = withoutBundles(data["text/html"]);
   if (drawing?.kind === "diagram")
     return { ...custom, "text/html": drawing.source.replace(/<style>.*?<\/style>/s, "") };
   if (drawing?.kind === "chart" || html === undefined || isPlainHtml) return custom;
-  return { ...custom, "text/html": html.replaceAll(/<script data-player>.*?<\/script>/gs, "") };
+  return { ...custom, "text/html": html };
 }
+
+/** The scripts of players and levels would make a lesson too large for GitHub, so only a cell that is run gets them. */
+const withoutBundles = (html: unknown): string | undefined =>
+  (html as string | undefined)?.replaceAll(/<script data-player>.*?<\/script>/gs, "");
 
 /** A game's picture has buttons that do nothing, so both the picture and its text carry this caption. */
 export const gameCaption = "This is only a picture of the game. Run the cell to play it.";

@@ -4,15 +4,14 @@ import { reloadIfReachable, useLoaded } from "../ui/loading.tsx";
 import type { LevelProps } from "./props.ts";
 import { levelReadProblem, levelSaveProblem } from "./results.ts";
 
+export const loadLevel = async (number: number) =>
+  number === openingLevel
+    ? (await import("../repair/opening.tsx")).Opening
+    : (await import("./level.tsx")).loadLevelView(number);
+
 /** A level, whose board and protocol are loaded on demand. */
 export function LazyLevel({ number, ...props }: LevelProps & { readonly number: number }) {
-  const { state, retry } = useLoaded(
-    async () =>
-      number === openingLevel
-        ? (await import("../repair/opening.tsx")).Opening
-        : (await import("./level.tsx")).loadLevelView(number),
-    `level ${number}`,
-  );
+  const { state, retry } = useLoaded(async () => loadLevel(number), `level ${number}`);
   return (
     <div class="level-place" aria-busy={state.kind === "loading"}>
       {levelReadProblem.value !== null && (

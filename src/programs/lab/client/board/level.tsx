@@ -10,13 +10,11 @@ import {
   type Puzzle,
 } from "../../../../course/board/index.ts";
 import { formatCount } from "../../../../text/index.ts";
-import type { PageHost } from "../../host/host.ts";
 import type { SavedRepair } from "../../shared/level-results.ts";
 import type { LevelRepair } from "../repair/level-repair.tsx";
 import { Board } from "./board.tsx";
 import { Briefing } from "./briefing.tsx";
 import type { BoardProps, LevelProps, Moves } from "./props.ts";
-import { useHost } from "../ui/loading.tsx";
 import { savedGames, saveLevel } from "./results.ts";
 import { Shadow } from "./shadow.tsx";
 import { useHelp } from "./use-help.ts";
@@ -28,23 +26,21 @@ export async function loadLevelView(number: number) {
   const hasRepair = puzzle.bug !== undefined && puzzle.bug.correctLine === undefined;
   const repair = hasRepair ? (await import("../repair/level-repair.tsx")).levelRepair(number) : null;
   return function LevelView(props: LevelProps) {
-    const host = useHost();
     return (
       <Shadow css={repair?.css}>
-        <Game host={host} level={level} puzzle={puzzle} repair={repair} {...props} />
+        <Game level={level} puzzle={puzzle} repair={repair} {...props} />
       </Shadow>
     );
   };
 }
 
 interface GameProps {
-  readonly host: PageHost;
   readonly level: Level;
   readonly puzzle: Puzzle;
   readonly repair: LevelRepair | null;
 }
 
-function Game({ host, level, puzzle, repair, onWin, next }: GameProps & LevelProps) {
+function Game({ level, puzzle, repair, onWin, next }: GameProps & LevelProps) {
   const { model, bug } = puzzle;
   const [saved] = useState(() => (savedGames()[level.number]?.moves ?? []) as Moves);
   const [restored] = useState(() => possibleMoves(model, saved));
@@ -57,7 +53,7 @@ function Game({ host, level, puzzle, repair, onWin, next }: GameProps & LevelPro
     setReplay(undefined);
     setHasJustPassed(false);
     const wins = runOf(model, changed.flat()).broken !== null;
-    saveLevel(host, level.number, { moves: changed, best: wins ? changed.length : null });
+    saveLevel(level.number, { moves: changed, best: wins ? changed.length : null });
     if (wins) onWin?.();
   };
   const help = useHelp(level, puzzle, moves, isWon, change);
@@ -69,7 +65,7 @@ function Game({ host, level, puzzle, repair, onWin, next }: GameProps & LevelPro
   if (repair && isRepairing) {
     const taps = tapsIn(moves);
     const onPass = (own: SavedRepair): void => {
-      saveLevel(host, level.number, { repairs: [own] });
+      saveLevel(level.number, { repairs: [own] });
       setPassed(own);
       setHasJustPassed(true);
       setReplay(replayCorrectly(run, bug!.correctModel));

@@ -2,7 +2,8 @@
  * The page's view of the learner's games and results in the levels.
  *
  * A result stays in `localStorage` from the move until the host has stored it, and every page sends what it finds there.
- * Earlier releases stored results only under these keys, so the same step takes them over.
+ * Earlier releases stored results only under these keys, so the same step takes them over. A notebook's output has no host, and
+ * its results stay there for good.
  */
 
 import { computed, signal } from "@preact/signals";
@@ -49,23 +50,25 @@ export const levelReadProblem = signal<string | null>(null);
 /** The results that the host has not acknowledged. */
 const unsaved = new Map<string, LevelResult>();
 const saving = new SerialQueue();
+let host: Host | null = null;
 
 /** Combines the host's results with those that only this browser has, and sends it the latter. */
 export async function adoptLevels(
-  host: Host,
+  pageHost: Host | null,
   { levels: stored, levelsProblem }: Pick<Course, "levels" | "levelsProblem">,
 ): Promise<void> {
+  host = pageHost;
   if (levelsProblem !== undefined) levelReadProblem.value = levelsProblem;
   for (const key of storedKeys(prefix)) {
     const [level, result] = [key.slice(prefix.length), loadJson(key, levelResultSchema)];
     if (result && levelNumber.test(level) && !unsaved.has(level)) unsaved.set(level, result);
   }
   current.value = [stored, Object.fromEntries(unsaved)].reduce(mergeLevels, current.peek());
-  return save(host);
+  return save();
 }
 
 /** Records a change to a game. @param change `best` is the result of a game that has just been won. */
-export function saveLevel(host: Host, level: number, change: Partial<LevelResult>): void {
+export function saveLevel(level: number, change: Partial<LevelResult>): void {
   const before = current.peek()[level];
   // The game may come from a device whose clock is ahead, and this move must still count as later.
   const time = Math.max(Date.now(), playedAtMs(before) + 1);
@@ -77,13 +80,13 @@ export function saveLevel(host: Host, level: number, change: Partial<LevelResult
   unsaved.set(String(level), result);
   storeJson(prefix + level, result);
   // The request waits until the board has answered the tap.
-  setTimeout(() => void save(host));
+  setTimeout(() => void save());
 }
 
 /** Sends one request at a time, each with everything that is unsaved by then. */
-async function save(host: Host): Promise<void> {
+async function save(): Promise<void> {
   return saving.run(async () => {
-    if (unsaved.size === 0) return;
+    if (host === null || unsaved.size === 0) return;
     const sent = new Map(unsaved);
     try {
       await host.saveLevels(Object.fromEntries(sent));

@@ -1,11 +1,12 @@
 import { useComputed } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { type Knob, type KnobValue, formatKnob, valueOf } from "../../../../course/figures/index.ts";
+import { valueOf } from "../../../../course/figures/index.ts";
 import type { CodeCellModel } from "../model/cell.ts";
 import type { KnobRuns } from "../model/knob-runs.ts";
 import { shownOutputs } from "../model/stored.ts";
 import { knobsIn } from "../outputs/parse.ts";
 import { Button } from "../ui/controls.tsx";
+import { KnobView } from "./knob-view.tsx";
 
 /** The cell's knobs: sliders, switches and menus that rerun it with other values. */
 export function Knobs({ cell, knobRuns }: { readonly cell: CodeCellModel; readonly knobRuns: KnobRuns }) {
@@ -56,64 +57,4 @@ export function Knobs({ cell, knobRuns }: { readonly cell: CodeCellModel; readon
       )}
     </div>
   );
-}
-
-interface KnobProps {
-  readonly knob: Knob;
-  readonly value: KnobValue;
-  readonly turn: (value: KnobValue) => void;
-}
-
-function KnobView({ knob, value, turn }: KnobProps) {
-  const { label } = knob;
-  switch (knob.kind) {
-    case "number": {
-      const valueText = formatKnob(knob, value).slice(label.length + 2);
-      if (knob.to === null) {
-        return (
-          <Button onClick={() => turn(Number(value) + knob.step)}>
-            {label} {valueText} →
-          </Button>
-        );
-      }
-      return (
-        <label class="knob">
-          <span>{label}</span>
-          <input
-            type="range"
-            min={knob.from}
-            max={knob.to}
-            step={knob.step}
-            value={Number(value)}
-            aria-valuetext={valueText}
-            onInput={(event) => turn(event.currentTarget.valueAsNumber)}
-          />
-          <output>{valueText}</output>
-        </label>
-      );
-    }
-    case "switch":
-      return (
-        <label class="knob">
-          <input
-            type="checkbox"
-            role="switch"
-            checked={value === true}
-            onChange={(event) => turn(event.currentTarget.checked)}
-          />
-          <span>{label}</span>
-        </label>
-      );
-    case "choice":
-      return (
-        <label class="knob">
-          <span>{label}</span>
-          <select value={String(value)} onChange={(event) => turn(event.currentTarget.value)}>
-            {knob.choices.map((choice) => (
-              <option key={choice}>{choice}</option>
-            ))}
-          </select>
-        </label>
-      );
-  }
 }

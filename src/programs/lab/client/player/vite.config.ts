@@ -1,18 +1,27 @@
+import { join } from "node:path";
 import { defineConfig } from "vite";
 import { inlineLicences } from "../../../../../dev/licences.ts";
 import { treeshake } from "../../../../../dev/side-effects.ts";
 import { browserTargets } from "../../host/browsers.ts";
 
-/** The single scripts that pages embed: the player in notebook outputs, and the board in the page of `verify --explore`. */
+/** The single scripts that pages embed: the board for the page of `verify --explore`, and the others for notebook outputs. */
 const scripts = {
   player: { entry: "src/programs/lab/client/player/embedded.ts", name: "paxoslabPlayer" },
   board: { entry: "src/programs/lab/client/board/standalone.tsx", name: "paxoslabBoard" },
+  levels: { entry: "src/programs/lab/client/notebook/levels.ts", name: "paxoslabLevels" },
+  knob: { entry: "src/programs/lab/client/notebook/knob.tsx", name: "paxoslabKnob" },
 };
 
 /** The mode names the script to build. */
 export default defineConfig(({ mode }) => ({
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   plugins: [inlineLicences],
+  resolve: {
+    alias: {
+      "node:crypto": join(import.meta.dirname, "../in-browser/node/crypto.ts"),
+      "../in-browser/start-worker.ts": join(import.meta.dirname, "../notebook/start-worker.ts"),
+    },
+  },
   build: {
     outDir: `dist/programs/lab/${mode}`,
     reportCompressedSize: false,

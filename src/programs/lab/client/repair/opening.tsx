@@ -7,12 +7,11 @@ import {
   openingTitle,
   rounds,
 } from "../../../../course/repair/index.ts";
-import type { PageHost } from "../../host/host.ts";
 import type { SavedRepair } from "../../shared/level-results.ts";
 import type { LevelProps, Moves } from "../board/props.ts";
 import { savedGames, saveLevel } from "../board/results.ts";
 import { Shadow } from "../board/shadow.tsx";
-import { reloadIfReachable, useHost, useLoaded } from "../ui/loading.tsx";
+import { reloadIfReachable, useLoaded } from "../ui/loading.tsx";
 import { Attacking } from "./attack.tsx";
 import type { FinaleProps } from "./finale.tsx";
 import openingCss from "./opening.css?inline";
@@ -23,10 +22,9 @@ import { Around, Screen, type Backdrop, type Trial } from "./scene.tsx";
 import { Watch } from "./watch.tsx";
 
 export function Opening(props: LevelProps) {
-  const host = useHost();
   return (
     <Shadow css={repairCss + openingCss}>
-      <Game host={host} {...props} />
+      <Game {...props} />
     </Shadow>
   );
 }
@@ -42,7 +40,7 @@ function savedRules(): readonly SavedRepair[] {
   return usable.length === rounds.length ? saved : usable;
 }
 
-function Game({ host, onWin, next }: LevelProps & { readonly host: PageHost }) {
+function Game({ onWin, next }: LevelProps) {
   const [repairs, setRepairs] = useState(savedRules);
   const [phase, setPhase] = useState<Phase>({ kind: "attack" });
   const isContinued = useRef(false);
@@ -51,7 +49,7 @@ function Game({ host, onWin, next }: LevelProps & { readonly host: PageHost }) {
     const isWon = changed.length === rounds.length;
     setRepairs(changed);
     setPhase({ kind });
-    saveLevel(host, openingLevel, { moves: [], repairs: changed, best: isWon ? rounds.length : null });
+    saveLevel(openingLevel, { moves: [], repairs: changed, best: isWon ? rounds.length : null });
     if (isWon) onWin?.();
   };
   const round = phase.kind === "defence" ? repairs.length - 1 : repairs.length;
@@ -92,7 +90,7 @@ function Game({ host, onWin, next }: LevelProps & { readonly host: PageHost }) {
       <Attacking
         tables={tables}
         savedMoves={(savedGames()[openingLevel]?.moves ?? []) as Moves}
-        onMoves={(moves) => saveLevel(host, openingLevel, { moves })}
+        onMoves={(moves) => saveLevel(openingLevel, { moves })}
         onDone={(backdrop) =>
           setPhase({
             kind: "repair",

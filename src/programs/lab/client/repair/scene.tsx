@@ -70,8 +70,11 @@ function bringIntoView(section: HTMLElement): void {
   // The picture gets its height once its width has been measured.
   requestAnimationFrame(() => {
     const { top, bottom } = section.getBoundingClientRect();
+    const header = document.querySelector("header.top");
+    // A notebook scrolls in a panel of its own.
+    if (header === null) return section.scrollIntoView({ block: top < 0 ? "start" : "nearest" });
     const toolbar = Number(getComputedStyle(section).getPropertyValue("--toolbar-height"));
-    const margin = document.querySelector("header.top")!.getBoundingClientRect().bottom + toolbar;
+    const margin = header.getBoundingClientRect().bottom + toolbar;
     if (top < margin || bottom > innerHeight) scrollBy(0, top - margin);
   });
 }

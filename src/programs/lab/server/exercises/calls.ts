@@ -6,25 +6,22 @@ import { catalogue, type CatalogueEntry } from "../../../../course/judge/index.t
 import { initialTypesMode } from "../../../../notebook/kernel/service/index.ts";
 import {
   afterAttempt,
-  checkFile,
   handedOut,
   isUntouched,
   layOut,
   noteProgress,
-  prepareChecker,
   readProgress,
   solutionFile,
   solutionText,
   stubText,
   updateExercise,
-  type CheckOptions,
-  type PreparedChecker,
 } from "../../../study/index.ts";
 import { withHint, type ExerciseProgress as ProgressRecord } from "../../../study/progress-record.ts";
+import { ReadyChecker } from "../../../study/ready-checker.ts";
 import { isSolutionHidden } from "../../../study/reference-solutions.ts";
 import { Solutions, progressForClient } from "../../shared/solutions.ts";
 import type { Calls } from "../../host/calls.ts";
-import type { CheckLine, ExerciseProgress, CheckResult } from "../../host/exercises.ts";
+import type { CheckLine, ExerciseProgress } from "../../host/exercises.ts";
 import { judgedCase, reportOf } from "../../host/report.ts";
 import { notFound, HttpError } from "../http.ts";
 import { importableIn } from "./importable.ts";
@@ -46,7 +43,7 @@ export function exerciseCalls(
   hiddenSolutions: readonly string[],
 ) {
   const solutions = new Solutions(solutionFilesOnDisk(exercises));
-  const checkers = new Checkers();
+  const checkers = new ReadyChecker();
   const progressFile = join(work, "progress.json");
   app.addHook("preClose", async () => checkers.close());
 
@@ -100,7 +97,7 @@ export function exerciseCalls(
 function addCheckRoute(
   app: FastifyInstance,
   { exercises, work }: WorkFolders,
-  checkers: Checkers,
+  checkers: ReadyChecker,
   updateProgress: UpdateProgress,
 ): void {
   app.post<{ Params: { readonly slug: string }; Querystring: { readonly longerSeed?: unknown } }>(
@@ -117,14 +114,16 @@ function addCheckRoute(
       const check = async (): Promise<void> => {
         await layOut(slug, exercises);
         const file = solutionFile(slug, exercises);
-        const report = await checkers.check(slug, file, {
+        const checked = await checkers.check(slug, file, {
+          withLines: true,
           judged: (result) => writeLine({ kind: "case", one: judgedCase(result) }),
           onProgress: (progress) => writeLine({ kind: "progress", progress }),
           signal: disconnected.signal,
           longerSeed,
           work,
         });
-        if (disconnected.signal.aborted) return;
+        if (disconnected.signal.aborted) return checkers.prepare(slug);
+        const report = reportOf(checked);
         const isAttempt = report.kind === "judged" && !(await isUntouched(slug, file));
         const progress = await updateProgress(slug, (before) =>
           isAttempt ? afterAttempt(before, report, new Date()) : before,
@@ -159,45 +158,4 @@ function entryOf(slug: string): CatalogueEntry {
   const entry = catalogue.find((one) => one.slug === slug);
   if (!entry) throw notFound(`The exercise "${slug}"`);
   return entry;
-}
-
-/** How long an idle judge process is kept. */
-const timeoutMs = 10 * 60_000;
-
-/** Judges each solution in a fresh process, which is started in advance to hide its startup time. */
-class Checkers {
-  #ready: { readonly slug: string; readonly checker: PreparedChecker } | null = null;
-  #timer: NodeJS.Timeout | undefined;
-
-  /** Starts a judge process for this exercise, unless one is already waiting. */
-  prepare(slug: string): void {
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.close(), timeoutMs).unref();
-    if (this.#ready?.slug === slug && this.#ready.checker.child.connected) return;
-    this.#ready?.checker.child.kill("SIGKILL");
-    this.#ready = { slug, checker: prepareChecker(slug) };
-  }
-
-  async check(
-    slug: string,
-    file: string,
-    options: Pick<CheckOptions, "judged" | "onProgress" | "signal" | "longerSeed" | "work">,
-  ): Promise<CheckResult> {
-    const checked = await checkFile(slug, file, { ...options, withLines: true, ...this.#take(slug) });
-    this.prepare(slug);
-    return reportOf(checked);
-  }
-
-  close(): void {
-    clearTimeout(this.#timer);
-    this.#ready?.checker.child.kill("SIGKILL");
-    this.#ready = null;
-  }
-
-  #take(slug: string): Pick<CheckOptions, "checker"> {
-    if (this.#ready?.slug !== slug) return {};
-    const { checker } = this.#ready;
-    this.#ready = null;
-    return { checker };
-  }
 }

@@ -34,6 +34,9 @@ export function competingValues<V extends ProtocolTypes>({
   return [...new Set([...asked, ...carried.toSorted()])];
 }
 
+/** Explaining a refusal repeats its step with earlier states, and a step belongs to runs with the same past. */
+const refusals = new WeakMap<object, Refusal | undefined>();
+
 /** The run as the player draws it, with one move for each step. */
 export function boardPlayback<V extends ProtocolTypes>(run: BoardRun<V>): Playback {
   const { model, steps, broken } = run;
@@ -44,7 +47,8 @@ export function boardPlayback<V extends ProtocolTypes>(run: BoardRun<V>): Playba
   const milestones = (model.properties ?? []).flatMap((property) => property.unseen?.(seen) ?? []);
   const situations = steps.map((step, index): Situation => {
     const milestone = milestones.find((one) => one.step === index)?.words;
-    const refusal = refusalIn(run, index);
+    if (!refusals.has(step)) refusals.set(step, refusalIn(run, index));
+    const refusal = refusals.get(step);
     return {
       moves: [
         {

@@ -17,10 +17,20 @@ export interface BoardRun<V extends ProtocolTypes> extends Pick<Outcome<V>, "sta
   readonly steps: readonly Step<V>[];
 }
 
+/** A tap asks for nearly the same run several times, so the steps that it shares with the latest are not taken again. */
+const latestRuns = new WeakMap<object, unknown>();
+
 /** The run of the model's `startAfter`, followed by a script whose actions are known to be possible. */
 export function runOf<V extends ProtocolTypes>(model: Model<V>, script: Script<V> = []): BoardRun<V> {
-  const { state, broken } = initialOutcome(model, pacesIn(model, script));
-  return [...(model.startAfter ?? []), ...script].reduce(take<V>, { model, steps: [], state, broken });
+  const actions = [...(model.startAfter ?? []), ...script];
+  // With clocks, the initial state depends on the whole script.
+  const known = (model.time === undefined && (latestRuns.get(model) as BoardRun<V> | undefined)?.steps) || [];
+  const firstOther = known.findIndex(({ action }, index) => action !== actions[index]);
+  const steps = firstOther === -1 ? known : known.slice(0, firstOther);
+  const { state, broken } = steps.at(-1)?.outcome ?? initialOutcome(model, pacesIn(model, script));
+  const run = actions.slice(steps.length).reduce(take<V>, { model, steps, state, broken });
+  if (steps.length < actions.length) latestRuns.set(model, run);
+  return run;
 }
 
 export function take<V extends ProtocolTypes>(run: BoardRun<V>, action: ScriptAction<V>): BoardRun<V> {

@@ -54,13 +54,14 @@ function climb<Table, Aim>(
   misconceptions: readonly Misconception<Table, Aim>[],
   random: Random,
 ): Table | null {
-  const play = (tape: number[]) => {
+  /** @param limit a candidate with more unmet goals than this is rejected, so the counting can stop there. */
+  const play = (tape: number[], limit = Infinity) => {
     const { choices, used } = replay(tape, random);
     const table = kind.draw(choices);
     const answer = kind.rule(table);
-    const unmet =
-      count(kind.goals(table, answer, aim), (isMet) => !isMet) +
-      count(misconceptions, (misconception) => sameData(misconception.answer(table), answer));
+    let unmet = count(kind.goals(table, answer, aim), (isMet) => !isMet);
+    for (const misconception of misconceptions)
+      if (unmet <= limit && sameData(misconception.answer(table), answer)) unmet++;
     return { table, tape, used, unmet };
   };
   for (let climbs = 0; climbs < maxClimbs; climbs++) {
@@ -68,7 +69,7 @@ function climb<Table, Aim>(
     for (let step = 0; step < maxSteps && current.unmet > 0; step++) {
       const tape = [...current.tape];
       for (let left = random.integer(1, 3); left > 0; left--) tape[random.pick(current.used)] = random.unit();
-      const next = play(tape);
+      const next = play(tape, current.unmet);
       if (next.unmet <= current.unmet) current = next;
     }
     if (current.unmet === 0) return current.table;

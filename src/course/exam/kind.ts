@@ -63,8 +63,11 @@ export const notation = {
 export const setOf = (items: readonly (string | number)[]): string =>
   [...new Set(items.map(String))].sort().join(", ");
 
-export const count = <T>(items: readonly T[], test: (item: T, index: number) => boolean): number =>
-  items.filter(test).length;
+export function count<T>(items: readonly T[], test: (item: T, index: number) => boolean): number {
+  let found = 0;
+  for (let index = 0; index < items.length; index++) if (test(items[index]!, index)) found++;
+  return found;
+}
 
 /** The first item with the highest score. */
 export const maxBy = <T>(items: readonly T[], score: (item: T) => number): T =>

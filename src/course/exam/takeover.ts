@@ -55,8 +55,13 @@ function key({ logs, terms }: Takeover): Answer {
   return [run.proposed.join(", ")];
 }
 
-const reportsIn = (logs: readonly Log[], slot: number): readonly Report[] =>
-  logs.flatMap((log) => log[slot] ?? []);
+function reportsIn(logs: readonly Log[], slot: number): readonly Report[] {
+  // The climb spends most of its time here, and `flatMap` is several times slower.
+  const reports: Report[] = [];
+  for (const log of logs) if (log[slot]) reports.push(log[slot]);
+  return reports;
+}
+
 const highest = (reports: readonly Report[]): Report => maxBy(reports, ({ ballot }) => ballot);
 const copiesOf = (report: Report, reports: readonly Report[]): number =>
   count(reports, ({ value }) => value === report.value);

@@ -13,7 +13,8 @@ import { drawCross, drawHead, element, group, line, round, text, tip } from "./s
 
 /**
  * Draws a lane for each node and an arrow for each message. Future steps are faded, or hidden while the run plays. The
- * node names are a separate SVG because the lanes scroll. `nowAt` is the x position of the current step.
+ * node names are a separate SVG because the lanes scroll. `nowAt` is the x position of the current step, and `parts` are
+ * the contents of `lanes`.
  */
 export function drawSteps(run: SteppedRun, width: number) {
   const { playback, moves, isAsking, step, answered = -1, isPlaying = false } = run;
@@ -37,6 +38,21 @@ export function drawSteps(run: SteppedRun, width: number) {
   const arrows = arrowsIn(run).filter(({ sent, arrives }) => sent <= last && (arrives ?? sent + 1) >= first);
   const shown = moves.slice(first, end);
   const longest = Math.max(...lanes.map((name) => name.length));
+  const size = { width: right, height: bottom };
+  const parts = [
+    ...lanes.map((_, lane) => drawLane(run, lane, layout)),
+    ...shown.map((_, index) => place(first + index)),
+    drawMilestones(moves.slice(0, step), layout),
+    ...arrows.map((arrow) => drawMessage(arrow, messages[arrow.letter]!, layout, isPlaying)),
+    isFog || answered > 0 ? drawFog(playback, isFog ? right : x(answered) - stride / 2, layout) : "",
+    ...shown.map((move, index) => (first + index <= last ? drawMark(move, first + index, layout) : "")),
+    ...shown.map((move, index) =>
+      first + index <= last ? drawLoop(move, first + index, messages, layout) : "",
+    ),
+    ...drawLabels(run, arrows, layout),
+    isFog ? turn(now) : "",
+    isAsking ? group("open", [element("rect", column(moves.length, right)), turn(moves.length)]) : "",
+  ];
   return {
     nowAt: x(now),
     names: element(
@@ -44,20 +60,9 @@ export function drawSteps(run: SteppedRun, width: number) {
       { width: 14 + 7.6 * longest, height: bottom },
       lanes.map((name, lane) => text(lane === you ? "you" : "", 0, y(lane) + 5, name)),
     ),
-    lanes: element("svg", { width: right, height: bottom }, [
-      ...lanes.map((_, lane) => drawLane(run, lane, layout)),
-      ...shown.map((_, index) => place(first + index)),
-      drawMilestones(moves.slice(0, step), layout),
-      ...arrows.map((arrow) => drawMessage(arrow, messages[arrow.letter]!, layout, isPlaying)),
-      isFog || answered > 0 ? drawFog(playback, isFog ? right : x(answered) - stride / 2, layout) : "",
-      ...shown.map((move, index) => (first + index <= last ? drawMark(move, first + index, layout) : "")),
-      ...shown.map((move, index) =>
-        first + index <= last ? drawLoop(move, first + index, messages, layout) : "",
-      ),
-      ...drawLabels(run, arrows, layout),
-      isFog ? turn(now) : "",
-      isAsking ? group("open", [element("rect", column(moves.length, right)), turn(moves.length)]) : "",
-    ]),
+    lanes: element("svg", size, parts),
+    size,
+    parts,
   };
 }
 

@@ -37,7 +37,7 @@ export function Diagram({
   const width = useWidth(host);
   const moment = failingMoment(playback, moves) ?? reveal;
   const isAsking = walk.end.question !== undefined;
-  const { names, lanes, nowAt } = drawSteps(
+  const { names, size, parts, nowAt } = drawSteps(
     { playback, moves, isAsking, step: time, answered, isPlaying, isCompact, height, moment },
     width,
   );
@@ -53,7 +53,14 @@ export function Diagram({
   return (
     <div class="diagram" aria-hidden="true">
       <div class="names" dangerouslySetInnerHTML={{ __html: names }} />
-      <div class="scrolled" ref={host} onClick={onStepClick} dangerouslySetInnerHTML={{ __html: lanes }} />
+      <div class="scrolled" ref={host} onClick={onStepClick}>
+        <svg {...size}>
+          {/* A step changes few parts, and the others are neither parsed nor laid out again. */}
+          {parts.map((part, index) => (
+            <g key={index} dangerouslySetInnerHTML={{ __html: part }} />
+          ))}
+        </svg>
+      </div>
     </div>
   );
 }

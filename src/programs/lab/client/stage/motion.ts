@@ -6,9 +6,14 @@ const legMs = 220;
 
 export const prefersReducedMotion = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
+/** `getAnimations` would lay out the page in the middle of an update. */
+const running = new WeakMap<HTMLElement, readonly Animation[]>();
+
 /** Ends any motion, and then shows how the frame `before`, if there is one, became this drawing. */
 export function animate(stage: HTMLElement, { rows }: Drawing, before: Frame | null): void {
-  for (const animation of stage.getAnimations({ subtree: true })) animation.cancel();
+  for (const animation of running.get(stage) ?? []) animation.cancel();
+  const started: Animation[] = [];
+  running.set(stage, started);
   if (before === null || prefersReducedMotion()) return;
   const pictures = stage.querySelectorAll(".item > svg");
   for (const [index, [drawn, row]] of rows
@@ -28,7 +33,7 @@ export function animate(stage: HTMLElement, { rows }: Drawing, before: Frame | n
       delay: legMs * (delay > 1 ? 3 : delay),
       fill: "backwards",
     } as const;
-    pictures[index]!.animate(keyframes, timing);
+    started.push(pictures[index]!.animate(keyframes, timing));
   }
 }
 

@@ -1,13 +1,15 @@
 /**
  * Takes pictures of the lab's pages, and of a workshop's: `npm run screenshots [folder]`. Light pages of usual width become
  * docs/lab.png, docs/game.gif, docs/site.png (what a link to the site shows) and docs/workshop-*.png; all others go into the folder, by
- * default `out/screenshots`.
+ * default `out/screenshots`. docs/chart.png is a picture that lesson 01 stores.
  */
-import { copyFile, mkdir, mkdtemp, rm } from "node:fs/promises";
+import { copyFile, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { startLab } from "../../../src/programs/lab/server/index.ts";
+import { written } from "../../notebook/lessons/lessons.ts";
+import { picturesIn } from "../../notebook/ipynb/results/stored.ts";
 import { launchBrowser } from "../browser.ts";
 import { takeGamePicture } from "./game-picture.ts";
 import { takeWorkshopPictures } from "../workshop/pictures.ts";
@@ -81,6 +83,12 @@ try {
   await preview.locator(".board .stage").waitFor();
   await preview.screenshot({ path: "docs/site.png" });
   await takeGamePicture(browser, lab.url, "docs/game.gif");
+  const { notebook } = written.find(({ slug }) => slug === "01-bmc-meeting")!;
+  const [chart] = picturesIn({
+    ...notebook,
+    cells: notebook.cells.filter(({ id }) => id === "absent-experiment"),
+  }).values();
+  await writeFile("docs/chart.png", chart!.png, "base64");
   await takeWorkshopPictures(browser, { folder, widths, schemes });
   const shown = join(folder, "lesson-1280-light.png");
   if (schemes.includes("light") && widths.includes(1280)) await copyFile(shown, "docs/lab.png");

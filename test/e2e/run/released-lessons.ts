@@ -18,7 +18,7 @@ const outdatedFacts: Readonly<Record<string, readonly string[]>> = {
   "notebooks/10c-operating-a-cluster.ipynb": ["alarms-question"],
   "notebooks/11b-ledgers-and-chains.ipynb": ["clock"],
   "notebooks/13-capstone.ipynb": ["design"],
-  // It quotes a number of states, and `verify` now needs fewer: see docs/upgrading.md.
+  // It quotes a number of states, and `verify` now needs fewer.
   "notebooks/03b-model-checker.ipynb": ["ask-model"],
 };
 

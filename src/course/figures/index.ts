@@ -86,7 +86,7 @@ export { describeChanges, describeResult } from "./space-time/changes.ts";
 export { type Milestone, viewOf } from "./space-time/view.ts";
 export { formatKnob, valueOf, knobMime, withKnobValues, type Rerun } from "./knobs/knob.ts";
 export { allStyles } from "./all-styles.ts";
-export { style } from "./styles.ts";
+export { style, themeInShadow } from "./styles.ts";
 export { judgedStyle, runsStyle, verdictStyle } from "./verdict-style.ts";
 export { drawSteps } from "./space-time/by-steps.ts";
 export type { SteppedRun } from "./space-time/step-layout.ts";

@@ -83,6 +83,11 @@ ${inHosts(darkHosts)}{${variables(darkTheme)}}
 .paxoslab-st:focus-visible{outline:2px solid var(--phase1);outline-offset:2px}
 `);
 
+/** Inside a shadow root, no selector can see the page's theme, but its `color-scheme` is inherited. */
+export const themeInShadow = `:host .paxoslab-st{${Object.entries(lightTheme)
+  .map(([name, colour]) => `--${name}:light-dark(${colour},${darkTheme[name as keyof Theme]})`)
+  .join(";")}}`;
+
 /** Additional rules for the narrow-screen layouts, which only the lab uses. */
 export const narrowStyle = oneLine(`
 .paxoslab-st .head-name{font-weight:600}

@@ -103,13 +103,14 @@ test("the reason for `crash` names each message that precedes its write, and the
 
 test("the reason for `takeover` lists each slot's votes, beginning with the one that the leader proposes", () => {
   for (const table of randomTables(takeover, 60).filter(({ logs }) => logs.some((log) => log[5] !== null))) {
+    const proposed = takeover.key(table)[0]!.split(", ");
     const clauses = clausesOf(takeover.reasons(table)[0]!.split(": ")[1]!);
     expect(clauses.map((clause) => numbersIn(clause)[0])).toEqual(nodes(6));
     for (const [slot, clause] of clauses.entries()) {
       const listed = [...(clause.match(/(?:[A-Z]|no-op) at \d+/g) ?? [])];
       const votes = table.logs.flatMap((log) => log[slot] ?? []);
       expect(new Set(listed)).toEqual(new Set(votes.map(({ value, ballot }) => `${value} at ${ballot}`)));
-      expect(listed[0]?.split(" ")[0] ?? "no-op").toBe(table.proposed[slot]);
+      expect(listed[0]?.split(" ")[0] ?? "no-op").toBe(proposed[slot]);
       expect(clause.includes("beats")).toBe(listed.length > 1);
     }
   }

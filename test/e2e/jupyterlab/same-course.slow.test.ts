@@ -140,13 +140,21 @@ describe("in JupyterLab", { timeout: 240_000, ...needs(whyNoJupyterLab, whyNoBro
     expect(await reopened.getByRole("switch", { name: "late" }).count()).toBe(0);
   });
 
-  test("a chart's text follows a change of theme", async () => {
-    const page = await run("theme", "01-bmc-meeting", ["absent-experiment"]);
-    const tick = page.locator(".xtick text").first();
-    const colour = async () => tick.evaluate((text) => getComputedStyle(text).fill);
-    expect(await colour()).toBe("rgb(0, 0, 0)");
+  test("the text of a chart and of a game's vote sheet follows a change of theme", async () => {
+    const page = await run("theme", "01-bmc-meeting", ["beat-the-checker", "absent-experiment"]);
+    const texts = [
+      page.locator(".xtick text").first(),
+      page.locator(".board text").getByText("Kurla").first(),
+    ];
+    const areLight = async () =>
+      Promise.all(
+        texts.map(async (text) =>
+          text.evaluate((one) => Number(/\d+/.exec(getComputedStyle(one).fill)) > 128),
+        ),
+      );
+    expect(await areLight()).toEqual([false, false]);
     await command(page, "apputils:change-theme", { theme: "JupyterLab Dark" });
-    await expect.poll(colour, { timeout: 30_000 }).toBe("rgb(255, 255, 255)");
+    await expect.poll(areLight, { timeout: 30_000 }).toEqual([true, true]);
     await command(page, "apputils:change-theme", { theme: "JupyterLab Light" });
   });
 

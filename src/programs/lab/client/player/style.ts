@@ -1,6 +1,7 @@
+import { themeInShadow } from "../../../../course/figures/index.ts";
 import { stageStyle } from "../../../../course/figures/stage/index.ts";
 import stageCss from "../stage/stage.css?inline";
 import playerCss from "./player.css?inline";
 
 /** The styles that the player and the board share. */
-export const playerStyle = playerCss + stageStyle + stageCss;
+export const playerStyle = themeInShadow + playerCss + stageStyle + stageCss;

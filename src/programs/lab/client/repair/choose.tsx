@@ -43,10 +43,10 @@ function Editor({ question: { rule, legend }, draft, mistake, replaced, onLine }
   useEffect(() => input.current!.focus({ preventScroll: true }), []);
   const submit = (event: Event): void => {
     event.preventDefault();
-    onLine(line.trim());
+    if (input.current!.reportValidity()) onLine(line.trim());
   };
   return (
-    <form class="own-line" onSubmit={submit}>
+    <form class="own-line">
       <label>
         <code>
           {rule.name} = ({rule.parameters.join(", ")}) =&gt;
@@ -69,7 +69,8 @@ function Editor({ question: { rule, legend }, draft, mistake, replaced, onLine }
       <p class="warning" role="alert">
         {mistake}
       </p>
-      <button type="submit" class="primary">
+      {/* An exported page has the game in a sandbox, where no form is submitted. Enter still clicks this button. */}
+      <button type="submit" class="primary" onClick={submit}>
         Let the checker attack it
       </button>
       {replaced.map((earlier) => (

@@ -158,6 +158,6 @@ export const inNotebook =
         edit();
         return check();
       },
-      [Symbol.asyncDispose]: async () => void (await kernel.shutdown()),
+      [Symbol.asyncDispose]: async () => kernel.shutdown(),
     };
   };

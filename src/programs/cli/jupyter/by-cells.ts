@@ -32,11 +32,11 @@ const asUnopened = (copy: Notebook, { metadata }: Notebook): string =>
   serializeNotebook({ ...copy, metadata: { ...copy.metadata, language_info: metadata["language_info"] } });
 
 export const byCells: Comparison = {
-  digestOf: (text) => digestOfCells(parseNotebook(text)),
+  digestOf: (text) => digestOfCells(parseNotebook(text, "the lesson")),
   stateOf(copyText, text, recorded) {
     if (copyText === text) return "current";
     if (recorded === digestOf(copyText)) return "outdated";
-    const [copy, lesson] = [parsed(copyText), parseNotebook(text)];
+    const [copy, lesson] = [parsed(copyText), parseNotebook(text, "the lesson")];
     if (copy === null) return "edited";
     if (digestOfCells(copy) !== digestOfCells(lesson))
       return recorded === digestOfCells(copy) || recorded === digestOf(asUnopened(copy, lesson))
@@ -51,7 +51,7 @@ export const byCells: Comparison = {
 /** Returns null for a damaged copy, which `selectKernel` reports. */
 function parsed(text: string): Notebook | null {
   try {
-    return parseNotebook(text);
+    return parseNotebook(text, "the lesson");
   } catch (error) {
     if (error instanceof NotebookFormatError) return null;
     throw error;

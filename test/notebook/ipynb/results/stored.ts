@@ -61,7 +61,7 @@ function stored(output: Output): readonly Output[] {
     ...(isPlainHtml && { "text/html": html }),
     ...(Object.keys(bundle).length > 0 && { [labBundleType]: bundle }),
   };
-  if (Object.values(data).join("") === "") return [];
+  if (Object.values(data).every((form) => form === "")) return [];
   const metadata = drawing === null ? {} : { paxoslab: { drawing: digestOf(drawing) } };
   return [{ output_type: "display_data", data, metadata }];
 }

@@ -1,4 +1,3 @@
-import { join } from "node:path";
 import { defineConfig } from "vite";
 import { inlineLicences } from "../../../../../dev/licences.ts";
 import { treeshake } from "../../../../../dev/side-effects.ts";
@@ -18,8 +17,8 @@ export default defineConfig(({ mode }) => ({
   plugins: [inlineLicences],
   resolve: {
     alias: {
-      "node:crypto": join(import.meta.dirname, "../in-browser/node/crypto.ts"),
-      "../in-browser/start-worker.ts": join(import.meta.dirname, "../notebook/start-worker.ts"),
+      "node:crypto": `${import.meta.dirname}/../in-browser/node/crypto.ts`,
+      "../in-browser/start-worker.ts": `${import.meta.dirname}/../notebook/start-worker.ts`,
     },
   },
   build: {

@@ -10,6 +10,8 @@ import {
 
 /** How long an idle judge's process is kept. */
 const timeoutMs = 10 * 60_000;
+/** The next process starts this long after a verdict, so that it does not delay the verdict's display. */
+const pauseMs = 200;
 
 /** Judges each solution in a fresh process, which is started in advance to hide its startup time. */
 export class ReadyChecker {
@@ -29,9 +31,12 @@ export class ReadyChecker {
 
   /** Like {@link checkFile}. Unless the check is aborted, it then prepares for the next one. */
   async check(slug: string, file: string, options: CheckOptions = {}): Promise<Checked> {
+    clearTimeout(this.#timer);
     const checker = this.#take(slug);
     const checked = await checkFile(slug, file, { ...(checker && { checker }), ...options });
-    if (options.signal?.aborted !== true) this.prepare(slug);
+    if (options.signal?.aborted === true) return checked;
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.prepare(slug), pauseMs).unref();
     return checked;
   }
 

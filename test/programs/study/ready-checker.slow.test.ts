@@ -42,9 +42,10 @@ it.each(["acceptor", "proposer", "leader"])(
 
 it("each check uses the process that waits, and leaves one other until the checker is closed", async () => {
   const { checker, children, alive } = watched();
-  for (const file of [solutionFile("quorum"), "missing.ts", solutionFile("quorum")])
+  for (const [index, file] of [solutionFile("quorum"), "missing.ts", solutionFile("quorum")].entries()) {
     await checker.check("quorum", file);
-  expect(children).toHaveLength(4);
+    await expect.poll(() => children.length).toBe(index + 2);
+  }
   await expect.poll(alive).toBe(1);
   checker.prepare("ballots");
   checker.close();
@@ -71,6 +72,7 @@ it("a script that checks a solution ends by itself, and so does the process that
     const checker = new ReadyChecker();
     checker.prepare("quorum");
     const { kind } = await checker.check("quorum", ${JSON.stringify(solutionFile("quorum"))});
+    checker.prepare("quorum");
     console.log(JSON.stringify({ kind, pid: last.pid }));`,
   );
   const { kind, pid } = JSON.parse((await promisify(execFile)(process.execPath, [script])).stdout);

@@ -53,7 +53,8 @@ export async function expectHalfRunLessonToReopen(home: string, command: string)
   expect(await outputs.locator("svg.paxoslab-st:visible").count()).toBe(5);
   expect(await pictures.count()).toBe(0);
   expect(await visibleText()).toContain("The cell has ended.");
-  expect(await visibleText()).toContain("set start to a value from 1 to 3");
+  if (command.includes("tslab")) expect(await visibleText()).toContain("set start to a value from 1 to 3");
+  else await outputs.getByRole("slider", { name: /^R\b/ }).waitFor();
   expect(await visibleText()).toContain(
     `Write your solution in ${join(home, "work/exercises/acceptor/acceptor.ts")}`,
   );
@@ -65,6 +66,7 @@ export async function expectHalfRunLessonToReopen(home: string, command: string)
   await expect.poll(async () => (await widths()).filter((width) => width > 300)).toHaveLength(8);
   expect(await outputs.locator("svg, script").count()).toBe(0);
   expect(await visibleText()).toContain("Run this cell to play.");
+  expect(await visibleText()).toContain("set start to a value from 1 to 3");
   expect(await outputs.locator(".paxoslab-drawing, .paxoslab-plotly").allInnerTexts()).toEqual(
     Array(6).fill(""),
   );

@@ -99,6 +99,10 @@ export function installedText(specifier: string, path = ""): string | null {
   return installed.get(file)!;
 }
 
+/** Data for a script in the same output. A script element ends at the first "</script", even inside a string. */
+export const dataScript = (data: object): string =>
+  `<script type="application/json">${JSON.stringify(data).replaceAll("<", "\\u003c")}</script>`;
+
 /** One of the lab's bundles, as a script for the output of a cell. It is omitted in a browser, where the lab has the same code. */
 export function embeddedScript(name: "player" | "levels" | "knob"): string {
   const text = installedText("paxoslab/package.json", `../dist/programs/lab/${name}/${name}.js`);
@@ -158,12 +162,10 @@ export function spaceTimeHtml(
 export function plotlyHtml(figure: PlotlyFigure, library: string | null): string {
   const { data, layout, config, alt } = figure;
   const still = drawStillChart(figure);
-  // "<" could end the script element early.
-  const spec = JSON.stringify({ data, layout, config }).replaceAll("<", "\\u003c");
   return [
     `<div class="paxoslab-plotly" role="img" aria-label="${escapeXml(alt)}">`,
     `<div class="paxoslab-plot" style="width:100%">${still === null ? escapeXml(alt) : imageHtml(still, alt)}</div>`,
-    `<script type="application/json">${spec}</script>`,
+    dataScript({ data, layout, config }),
     library === null ? "" : `<script>${embeddable(library)}</script>`,
     `<script>${drawScript}</script>`,
     `</div>`,

@@ -166,7 +166,7 @@ const noteName = ".handed-out.json";
 /** Whether the file still matches a version that was handed out. */
 export async function isAsHandedOut(file: string, limit?: FileLimit): Promise<boolean> {
   const text = await readText(file, limit);
-  return (await noteIn(dirname(file)))?.[basename(file)] === digestOf(text) || isOfCourse(text);
+  return wasHandedOut(text, (await noteIn(dirname(file)))?.[basename(file)]);
 }
 
 /** How to tell whether the learner has edited a kind of file. */
@@ -183,11 +183,14 @@ export interface Comparison {
 
 export const digestOf = (text: string): string => textDigest(text).slice(0, 8);
 
+const wasHandedOut = (text: string, recorded: string | undefined): boolean =>
+  recorded === digestOf(text) || isOfCourse(text);
+
 const byText: Comparison = {
   digestOf,
   stateOf(copy, text, recorded) {
     if (digestOf(copy) === digestOf(text)) return "current";
-    return recorded === digestOf(copy) || isOfCourse(copy) ? "outdated" : "edited";
+    return wasHandedOut(copy, recorded) ? "outdated" : "edited";
   },
 };
 

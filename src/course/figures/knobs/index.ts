@@ -1,5 +1,5 @@
 import { escapeXml } from "../../../text/index.ts";
-import { embeddedScript } from "../mime.ts";
+import { dataScript, embeddedScript } from "../mime.ts";
 import { findHost } from "../show.ts";
 import {
   knobMime,
@@ -55,9 +55,7 @@ const rerunKey = Symbol.for("paxoslab.rerun");
 function knobHtml(knob: Knob): string {
   const rerun = (globalThis as { [rerunKey]?: () => Rerun | null })[rerunKey]?.();
   if (!rerun) return instructions(knob);
-  // "<" could end the script element early.
-  const json = JSON.stringify({ knob, rerun }).replaceAll("<", "\\u003c");
-  return `<div class="paxoslab-knob">${instructions(knob)}<script type="application/json">${json}</script>${embeddedScript("knob")}</div>`;
+  return `<div class="paxoslab-knob">${instructions(knob)}${dataScript({ knob, rerun })}${embeddedScript("knob")}</div>`;
 }
 
 /** What a viewer shows if it cannot rerun the cell. */

@@ -1,7 +1,7 @@
 import type { Move, Playback } from "./data.ts";
 import { changesIn } from "./changes.ts";
 import { sheetAt } from "./listing.ts";
-import { embeddedScript } from "../mime.ts";
+import { dataScript, embeddedScript } from "../mime.ts";
 import { drawSheet } from "../sheet/draw.ts";
 import { describeSheet } from "../sheet/words.ts";
 import { imageHtml } from "../still/image.ts";
@@ -15,10 +15,8 @@ import { escapeXml } from "../../../text/index.ts";
  * extracts the embedded JSON and uses its own copy of the player instead of the script.
  */
 export function playbackHtml(playback: Playback): string {
-  // A script element ends at the first "</script", even inside a string.
-  const json = JSON.stringify(playback).replaceAll("<", "\\u003c");
   return (
-    `<div class="paxoslab-player"><script type="application/json">${json}</script>` +
+    `<div class="paxoslab-player">${dataScript(playback)}` +
     `${stillHtml(playback)}${embeddedScript("player")}</div>`
   );
 }

@@ -39,7 +39,6 @@ export {
   /** @internal */ type ExplorerEvent,
   /** @internal */ type ExplorerMessage,
   /** @internal */ type ExplorerState,
-  /** @internal */ explorerText,
   /** @internal */ flightsOf,
   /** @internal */ type Knob,
   /** @internal */ type KnobValue,
@@ -78,6 +77,7 @@ export {
 export {
   /** @internal */ embedPlotlyAgain,
   /** @internal */ explorerHtml,
+  /** @internal */ explorerText,
 } from "../../course/deprecated/figures/html.ts";
 export {
   /** @internal */ hotStuffLabels,

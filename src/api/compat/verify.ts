@@ -12,6 +12,7 @@ export { /** @deprecated Use `describeViolation`. */ problemIn } from "../../eng
 export {
   /** @internal */ randomNights,
   /** @internal */ stateGrowth,
+  /** @internal */ stateLines,
 } from "../../course/deprecated/verify.ts";
 export {
   /** @internal */ allowsOtherOrder,
@@ -47,7 +48,6 @@ export {
   /** @internal */ type SightingCounts,
   /** @internal */ type Stage,
   /** @internal */ type StagedResult,
-  /** @internal */ stateLines,
   /** @internal */ StormSightings,
   /** @internal */ type StormTest,
   /** @internal */ storyLines,

@@ -1,6 +1,8 @@
 import type { Model } from "../../engine/check/index.ts";
-import { swarm, type SwarmReport } from "../../engine/sim/index.ts";
-import type { ProtocolTypes } from "../../protocols/core/index.ts";
+import { swarm, type Sentence, type SwarmReport, type Trace } from "../../engine/sim/index.ts";
+import type { Phrasebook, ProtocolTypes } from "../../protocols/core/index.ts";
+import { storyLines } from "../verify/drawn-run.ts";
+import { statesIn } from "../verify/story.ts";
 import { verify } from "../verify/verify.ts";
 import { asStorms } from "../verify/storms.ts";
 import { separateRoles } from "../../protocols/single-decree/index.ts";
@@ -64,4 +66,15 @@ export function randomNights<V extends ProtocolTypes>(model: Model<V>, runs: num
   const [first] = requests;
   const late = first === undefined ? {} : { late: (): V["request"] => first.request };
   return swarm<V>({ protocol, properties, stepInvariants, storms: { ...asStorms(model), ...late }, runs });
+}
+
+/** Lists the state changes apart from the narration, under its numbers, followed by the final states. */
+export function stateLines<V extends ProtocolTypes>(
+  trace: Trace<V>,
+  story: readonly Sentence[],
+  phrases: Partial<Phrasebook<V>> = {},
+): readonly string[] {
+  const { changes, ending } = statesIn(trace, story, phrases);
+  const numbered = storyLines(changes.map(String)).filter((_, index) => changes[index] !== null);
+  return [...(numbered.length === 0 ? [] : ["", "State changes:", ...numbered]), ...ending];
 }

@@ -53,17 +53,6 @@ export interface ExplorerEvent {
   readonly to: number;
 }
 
-/** The first run as text, for hosts without HTML. */
-export function explorerText({ title, states, sentences, run }: ExplorerData): string {
-  let state = states[0];
-  const lines = run.map((choice, index) => {
-    const event = state?.events?.[choice];
-    state = states[event?.to ?? 0];
-    return `${index + 1}. ${sentences[event?.sentence ?? 0]}`;
-  });
-  return [title, ...lines, "(To step through this run, open the notebook in the lab.)"].join("\n");
-}
-
 /** Converts part of a state space to the player's format, in which any enabled event can be selected in any state. */
 export function explorerPlayback<V extends ProtocolTypes>(
   data: ExplorerData,

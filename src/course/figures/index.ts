@@ -7,7 +7,6 @@ export {
   type ExplorerMessage,
   type ExplorerState,
   type ExplorerEvent,
-  explorerText,
 } from "./explorer.ts";
 export type {
   Figure,

@@ -59,7 +59,7 @@ export {
   type Settings,
 } from "../../protocols/core/index.ts";
 export { phrasesForRun } from "./field-hints.ts";
-export { phrasesOf, runLines, stateLines, statesIn } from "./story.ts";
+export { phrasesOf, runLines, statesIn } from "./story.ts";
 export {
   datedLines,
   storyLines,

@@ -112,17 +112,6 @@ export function runLines(
   return [...steps, ...ending];
 }
 
-/** Lists the state changes apart from the narration, under its numbers, followed by the final states. */
-export function stateLines<V extends ProtocolTypes>(
-  trace: Trace<V>,
-  story: readonly Sentence[],
-  phrases: Partial<Phrasebook<V>> = {},
-): readonly string[] {
-  const { changes, ending } = statesIn(trace, story, phrases);
-  const numbered = storyLines(changes.map(String)).filter((_, index) => changes[index] !== null);
-  return [...(numbered.length === 0 ? [] : ["", "State changes:", ...numbered]), ...ending];
-}
-
 export function statesIn<V extends ProtocolTypes>(
   trace: Trace<V>,
   story: readonly Sentence[],

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { resultText, runLines, stateLines, verify } from "../../../src/course/verify/index.ts";
+import { stateLines } from "../../../src/course/deprecated/verify.ts";
+import { resultText, runLines, verify } from "../../../src/course/verify/index.ts";
 import { unchanged, type Model, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
 
 interface Tally extends ProtocolTypes {

@@ -1,11 +1,7 @@
 import { variationsOf } from "../../../../src/course/judge/exercise.ts";
-import {
-  reference,
-  padded,
-  byOneNumber,
-  parsing,
-} from "../../../../src/course/judge/exercises/ballots/mutants.ts";
+import { reference, byOneNumber, parsing } from "../../../../src/course/judge/exercises/ballots/mutants.ts";
 import { compareData, nextBallot } from "../../../../src/protocols/core/index.ts";
+import { padded } from "../right/ballots.ts";
 
 export const planted = variationsOf(reference, {
   "computes with 32 bits": {

@@ -2,8 +2,6 @@ import {
   proposers,
   whenPreparing,
   reference,
-  counting,
-  inLowestRound,
   adopting,
 } from "../../../../src/course/judge/exercises/proposer/mutants/common.ts";
 import {
@@ -12,12 +10,22 @@ import {
   type Report,
 } from "../../../../src/course/judge/exercises/proposer/mutants/published.ts";
 import { broadcast, compareBallots, sameBallot, sameData } from "../../../../src/protocols/core/index.ts";
+import { inLowestRound } from "../right/proposer.ts";
 
 const hundreds = ({ ballot }: Report): number => 100 * ballot.round + ballot.node;
 
 /** Forgets the highest report so far if it looks like none, or like a lower one. */
 const forgetting = (isLost: (before: Report, now: Report) => boolean): Partial<typeof reference> =>
   wiping((before, now) => before !== null && now !== null && isLost(before, now));
+
+/** Builds a proposer whose count of attempts stops growing at `most`. */
+const counting = (most: number): Partial<typeof reference> => ({
+  onRetry(state, context) {
+    const { state: next, effects } = reference.onRetry(state, context);
+    const task = next.task && { ...next.task, attempt: Math.min(next.task.attempt, most) };
+    return { state: { ...next, task }, effects };
+  },
+});
 
 export const planted = proposers({
   "compares reported ballots as 10 × round + node": adopting((a, b) =>

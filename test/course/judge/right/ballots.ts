@@ -3,10 +3,14 @@ import {
   compareData,
   isAbove,
   nextBallot,
+  type Ballot,
   type NodeId,
 } from "../../../../src/protocols/core/index.ts";
 import { variationsOf } from "../../../../src/course/judge/exercise.ts";
-import { padded, parsing, parts, reference } from "../../../../src/course/judge/exercises/ballots/mutants.ts";
+import { parsing, parts, reference } from "../../../../src/course/judge/exercises/ballots/mutants.ts";
+
+export const padded = ({ round, node }: Ballot, digits: number): string =>
+  `${String(round).padStart(digits, "0")}_${String(node).padStart(digits, "0")}`;
 
 class BallotError extends RangeError {
   override readonly name = "BallotError";

@@ -14,7 +14,6 @@ import type {
   ProposerState,
 } from "../../../../src/protocols/single-decree/index.ts";
 import {
-  inLowestRound,
   proposers,
   reference,
   whenPreparing,
@@ -25,6 +24,19 @@ import {
   type State,
   type Step,
 } from "../../../../src/course/judge/exercises/proposer/mutants/common.ts";
+
+/** A proposer that stays in the round of the highest ballot that it knows, if its own id is enough to outbid that ballot. */
+export const inLowestRound: Partial<Role> = {
+  onPropose: (state, value, context) =>
+    state.task === null ? reference.onPropose(below(state, context), value, context) : unchanged(state),
+  onRetry: (state, context) =>
+    state.task === null ? unchanged(state) : reference.onRetry(below(state, context), context),
+};
+
+const below = (state: State, { self }: ProposerContext): State =>
+  state.highest !== null && state.highest.node < self
+    ? { ...state, highest: { ...state.highest, round: state.highest.round - 1 } }
+    : state;
 
 /** Its own fields. Of the contract's fields, only the highest ballot is up to date. */
 interface Own extends ProposerState<string> {

@@ -17,9 +17,6 @@ function matching(pattern: RegExp): BallotsModule["parseBallot"] {
   };
 }
 
-export const padded = ({ round, node }: Ballot, digits: number): string =>
-  `${String(round).padStart(digits, "0")}_${String(node).padStart(digits, "0")}`;
-
 const asStrings = (a: Ballot, b: Ballot): number =>
   compareData(`${a.round}_${a.node}`, `${b.round}_${b.node}`);
 

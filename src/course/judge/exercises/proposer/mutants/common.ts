@@ -60,28 +60,6 @@ export const writingRound = (change: (round: number) => number): Partial<Role> =
     }),
   );
 
-/** Builds a proposer whose count of attempts stops growing at `most`. */
-export const counting = (most: number): Partial<Role> => ({
-  onRetry(state, context) {
-    const { state: next, effects } = reference.onRetry(state, context);
-    const task = next.task && { ...next.task, attempt: Math.min(next.task.attempt, most) };
-    return { state: { ...next, task }, effects };
-  },
-});
-
-/** A proposer that stays in the round of the highest ballot that it knows, if its own id is enough to outbid that ballot. */
-export const inLowestRound: Partial<Role> = {
-  onPropose: (state, value, context) =>
-    state.task === null ? reference.onPropose(below(state, context), value, context) : unchanged(state),
-  onRetry: (state, context) =>
-    state.task === null ? unchanged(state) : reference.onRetry(below(state, context), context),
-};
-
-const below = (state: State, { self }: ProposerContext): State =>
-  state.highest !== null && state.highest.node < self
-    ? { ...state, highest: { ...state.highest, round: state.highest.round - 1 } }
-    : state;
-
 /** Always uses round 1. */
 const onRetry: Role["onRetry"] = (state, { self, quorums, retry }) => {
   if (state.task === null) return unchanged(state);

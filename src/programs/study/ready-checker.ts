@@ -16,7 +16,8 @@ const pauseMs = 200;
 /** Judges each solution in a fresh process, which is started in advance to hide its startup time. */
 export class ReadyChecker {
   #ready: { readonly slug: string; readonly checker: PreparedChecker } | null = null;
-  #timer: NodeJS.Timeout | undefined;
+  #pause: NodeJS.Timeout | undefined;
+  #idleLimit: NodeJS.Timeout | undefined;
 
   /** Starts a judge's process for this exercise, unless one is already waiting. It does not keep this process alive. */
   prepare(slug: string): void {
@@ -25,23 +26,25 @@ export class ReadyChecker {
       this.#ready = { slug, checker: prepareChecker(slug) };
       for (const handle of handlesOf(this.#ready.checker.child)) handle?.unref();
     }
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.close(), timeoutMs).unref();
+    clearTimeout(this.#pause);
+    clearTimeout(this.#idleLimit);
+    this.#idleLimit = setTimeout(() => this.close(), timeoutMs).unref();
   }
 
   /** Like {@link checkFile}. Unless the check is aborted, it then prepares for the next one. */
   async check(slug: string, file: string, options: CheckOptions = {}): Promise<Checked> {
-    clearTimeout(this.#timer);
+    clearTimeout(this.#pause);
     const checker = this.#take(slug);
     const checked = await checkFile(slug, file, { ...(checker && { checker }), ...options });
     if (options.signal?.aborted === true) return checked;
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.prepare(slug), pauseMs).unref();
+    clearTimeout(this.#pause);
+    this.#pause = setTimeout(() => this.prepare(slug), pauseMs).unref();
     return checked;
   }
 
   close(): void {
-    clearTimeout(this.#timer);
+    clearTimeout(this.#pause);
+    clearTimeout(this.#idleLimit);
     this.#ready?.checker.child.kill("SIGKILL");
     this.#ready = null;
   }

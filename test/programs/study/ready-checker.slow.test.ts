@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { checkFile } from "../../../src/programs/study/check-exercise.ts";
 import { ReadyChecker } from "../../../src/programs/study/ready-checker.ts";
 import { stubText } from "../../../src/programs/study/stubs.ts";
@@ -58,6 +58,18 @@ it("a check survives the death of the process that waits", async () => {
   children[0]!.kill("SIGKILL");
   await expect.poll(alive).toBe(0);
   expect(await checker.check("quorum", solutionFile("quorum"))).toMatchObject({ kind: "judged" });
+});
+
+it("the process that waits ends after ten idle minutes, even if a check of another exercise was aborted", async () => {
+  const { checker, children } = watched();
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  checker.prepare("quorum");
+  await checker.check("ballots", solutionFile("ballots"), { signal: AbortSignal.abort() });
+  vi.advanceTimersByTime(9 * 60_000);
+  expect(children[0]!.killed).toBe(false);
+  vi.advanceTimersByTime(60_000);
+  expect(children[0]!.killed).toBe(true);
 });
 
 it("a script that checks a solution ends by itself, and so does the process that waits", async () => {

@@ -92,8 +92,8 @@ test("debugPlaybackOf tracks pending timers, and drawSteps marks a lane while it
     [],
     undefined,
   ]);
-  const { lanes } = drawSteps({ playback, moves, isAsking: false, step: 0, answered: undefined }, 600);
-  expect(lanes.match(/(?<=class=")lane[^"]*/g)).toEqual(["lane", "lane down", "lane"]);
+  const { parts } = drawSteps({ playback, moves, isAsking: false, step: 0, answered: undefined }, 600);
+  expect(parts.join("").match(/(?<=class=")lane[^"]*/g)).toEqual(["lane", "lane down", "lane"]);
 });
 
 const circular: { self?: unknown } = {};

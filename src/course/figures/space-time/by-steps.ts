@@ -14,7 +14,7 @@ import { drawCross, drawHead, element, group, line, round, text, tip } from "./s
 /**
  * Draws a lane for each node and an arrow for each message. Future steps are faded, or hidden while the run plays. The
  * node names are a separate SVG because the lanes scroll. `nowAt` is the x position of the current step, and `parts` are
- * the contents of `lanes`.
+ * the contents of the lanes' SVG.
  */
 export function drawSteps(run: SteppedRun, width: number) {
   const { playback, moves, isAsking, step, answered = -1, isPlaying = false } = run;
@@ -60,7 +60,6 @@ export function drawSteps(run: SteppedRun, width: number) {
       { width: 14 + 7.6 * longest, height: bottom },
       lanes.map((name, lane) => text(lane === you ? "you" : "", 0, y(lane) + 5, name)),
     ),
-    lanes: element("svg", size, parts),
     size,
     parts,
   };

@@ -56,13 +56,15 @@ export function fitText(content: string, fontSize: number, width: number): strin
   return `${content.slice(0, Math.max(1, Math.floor(width / fontSize / 0.56) - 1))}…`;
 }
 
+/** The player formats thousands of attributes in each step, so this avoids intermediate arrays. */
 function formatAttributes(attributes: Attributes): string {
-  return Object.entries(attributes)
-    .filter(([, value]) => value !== undefined)
-    .map(
-      ([name, value]) => ` ${name}="${typeof value === "number" ? round(value) : escapeXml(String(value))}"`,
-    )
-    .join("");
+  let formatted = "";
+  for (const name in attributes) {
+    const value = attributes[name];
+    if (value !== undefined)
+      formatted += ` ${name}="${typeof value === "number" ? round(value) : escapeXml(value)}"`;
+  }
+  return formatted;
 }
 
 export function drawCross(x: number, y: number, size = 4.5): string {

@@ -1,7 +1,7 @@
 import { okabeIto } from "../palette.ts";
 import type { Move, Playback } from "../playback/data.ts";
 import { drawSteps } from "../space-time/by-steps.ts";
-import { element, textWidth } from "../space-time/svg.ts";
+import { element, round, textWidth } from "../space-time/svg.ts";
 import { onPaper } from "./image.ts";
 
 const margin = 12;
@@ -9,12 +9,11 @@ const margin = 12;
 /** Draws the player's diagram as it is after these moves. */
 export function drawStillRun(playback: Playback, moves: readonly Move[]): string {
   const run = { playback, moves, isAsking: false, step: moves.length, answered: undefined };
-  const { names, lanes } = drawSteps(run, 680);
-  const [, width, height] = /width="([\d.]+)" height="([\d.]+)"/.exec(lanes)!;
+  const { names, size, parts } = drawSteps(run, 680);
   const left = 2 * margin + Math.max(0, ...playback.lanes.map((name) => textWidth(name, 13)));
-  return onPaper(left + Number(width) + margin, Number(height), style, [
+  return onPaper(left + round(size.width) + margin, round(size.height), style, [
     element("g", { transform: `translate(${margin})` }, names),
-    element("g", { transform: `translate(${Math.ceil(left)})` }, lanes),
+    element("g", { transform: `translate(${Math.ceil(left)})` }, element("svg", size, parts)),
   ]);
 }
 

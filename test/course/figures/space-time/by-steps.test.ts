@@ -14,7 +14,8 @@ test("drawSteps draws an element per step, and escapes node names and messages",
     letters: run.letters.map(() => ({ text: markup })),
   };
   const moves = run.situations.flatMap((situation) => situation.moves);
-  const { names, lanes } = drawSteps({ playback, moves, isAsking: false, step: 2, answered: undefined }, 600);
+  const { names, parts } = drawSteps({ playback, moves, isAsking: false, step: 2, answered: undefined }, 600);
+  const lanes = parts.join("");
   expect(lanes.match(/data-step=/g)).toHaveLength(moves.length);
   for (const svg of [names, lanes]) expect(svg).toContain("&#60;img");
   expect(names + lanes).not.toContain("<img");
@@ -27,10 +28,10 @@ test("drawSteps keeps a decision's label clear of the caption “too late”", (
   const mark = "decides got a token";
   // The first label takes the room above the last lane, so the second goes below it, where the caption is.
   const moves: Move[] = [plain, { ...plain, mark: `first ${mark}`, isTooLate: true }, { ...plain, mark }];
-  const { lanes } = drawSteps({ playback, moves, isAsking: false, step: 3, answered: undefined }, 600);
+  const { parts } = drawSteps({ playback, moves, isAsking: false, step: 3, answered: undefined }, 600);
   const extentOf = (words: string) => {
     const [, x, y, anchor] = new RegExp(`x="([\\d.]+)" y="([\\d.]+)" text-anchor="(\\w+)">${words}<`).exec(
-      lanes,
+      parts.join(""),
     )!;
     const width = textWidth(words, 11.8);
     const left = Number(x) - (width * ["start", "middle", "end"].indexOf(anchor!)) / 2;

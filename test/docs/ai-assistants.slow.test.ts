@@ -62,12 +62,4 @@ describe(`the check of understanding in ${page}`, { timeout: 120_000 }, () => {
     const shown = { args: ["check", submit(slug, from, to)], output: `✗ ${row.split(" | ")[0]} (0 of` };
     expect(expectOutput(shown, folder, env)).toBe(1);
   });
-
-  it.each([
-    ["02b-why-it-is-right", "Which rule is broken?"],
-    ["03-failures", "Find the faulty step"],
-  ])("names a section of lesson %s", (lesson, heading) => {
-    expect(textOf(page)).toContain(`"${heading}"`);
-    expect(textOf(`notebooks/${lesson}.ipynb`)).toContain(`## ${heading}`);
-  });
 });

@@ -47,7 +47,7 @@ describe("the lab in JupyterHub", needs(whyNoBrowser, whyNoProgram("jupyterhub")
 
   it("opens with the game after the login, and runs a cell", async () => {
     await asha.locator(".level-place button.item").first().click();
-    await asha.locator(".level-place .meter.full").first().waitFor();
+    await asha.locator(".level-place .stamp").first().waitFor();
     const lesson = await openLesson(asha);
     await lesson.type("rumour-rules", "console.log('in the Hub', 6 * 7)");
     await lesson.run("rumour-rules");

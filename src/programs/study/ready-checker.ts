@@ -53,6 +53,7 @@ export class ReadyChecker {
     if (this.#ready?.slug !== slug) return null;
     const { checker } = this.#ready;
     this.#ready = null;
+    clearTimeout(this.#idleLimit);
     for (const handle of handlesOf(checker.child)) handle?.ref();
     return checker;
   }

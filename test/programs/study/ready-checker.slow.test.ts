@@ -72,6 +72,17 @@ it("the process that waits ends after ten idle minutes, even if a check of anoth
   expect(children[0]!.killed).toBe(true);
 });
 
+it("a check that ends just before the tenth idle minute still leaves a process waiting", async () => {
+  const { checker, children } = watched();
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
+  checker.prepare("quorum");
+  vi.advanceTimersByTime(10 * 60_000 - 1);
+  await checker.check("quorum", solutionFile("quorum"));
+  vi.advanceTimersByTime(1_000);
+  expect(children.slice(1)).toMatchObject([{ killed: false }]);
+});
+
 it("a script that checks a solution ends by itself, and so does the process that waits", async () => {
   const module = new URL("../../../src/programs/study/ready-checker.ts", import.meta.url).href;
   const script = join(folderOfTest(), "script.mjs");

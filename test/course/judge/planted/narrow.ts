@@ -108,7 +108,7 @@ export const narrowEdits: Readonly<Record<string, readonly (readonly [string, st
     ["[...highest.keys()]", "[...highest.keys()].sort().slice(-1)"],
     ["promises.flat()", "promises.slice(0, 3).flat()"],
     ["return replica.next", "return replica.next % 65536"],
-    ["({ slot, ...item }));\n}\n\n/** Plugs", "({ slot: slot % 65536, ...item }));\n}\n\n/** Plugs"],
+    ["({ slot, ...item })", "({ slot: slot % 65536, ...item })"],
     ["commands: [command]", "commands: [{ ...command, sequence: command.sequence % 65536 }]"],
   ],
   learner: [
@@ -127,15 +127,15 @@ export const narrowEdits: Readonly<Record<string, readonly (readonly [string, st
   ],
   lease: [
     ["role.leader?.node !== candidate", "(role.leader?.node || null) !== candidate"],
-    ["quorums.isPhase2Quorum(loyal)", "since && quorums.isPhase2Quorum(loyal)"],
+    ["quorums.isPhase2Quorum(refusing)", "since && quorums.isPhase2Quorum(refusing)"],
     ["since + leaseLength(terms)", "(since + leaseLength(terms)) | 0"],
     ["other.since - one.since", "`${other.since}`.localeCompare(`${one.since}`)"],
     ["= answers", "= answers.slice(0, 64)"],
     ["now < role.lease.until", "now >>> 0 < role.lease.until >>> 0"],
     ["replica.next >= role.lease.servesFrom", "replica.next % 65536 >= role.lease.servesFrom % 65536"],
     [
-      "role.prepared >= replica.tenures[0]!.number",
-      "role.prepared % 256 >= replica.tenures[0]!.number % 256",
+      "role.prepared >= replica.configurations[0]!.number",
+      "role.prepared % 256 >= replica.configurations[0]!.number % 256",
     ],
     ["other.since - one.since", "(other.since - one.since) | 0"],
     ["role.leader?.node !== candidate", "(role.leader?.node ?? -1) % 256 !== candidate % 256"],
@@ -201,7 +201,7 @@ export const narrowEdits: Readonly<Record<string, readonly (readonly [string, st
   reconfiguration: [
     ["from <= slot", "`${from}` <= `${slot}`"],
     ["new Set(members)", "new Set(members.filter(Boolean))"],
-    ["tenures.findLast", "tenures.slice(0, 8).findLast"],
+    ["configurations.findLast", "configurations.slice(0, 8).findLast"],
     ["from <= slot", "from % 65536 <= slot % 65536"],
     ["from <= slot", "(from | 0) <= (slot | 0)"],
     ["number >= first", "number % 256 >= first % 256"],

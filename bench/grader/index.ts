@@ -20,7 +20,13 @@ export async function grader(): Promise<void> {
   await starts();
   await submissions();
   const [one, two] = [await wholeClass(1), await wholeClass(2)];
-  console.log(`the same verdicts with one job and with two: ${isDeepStrictEqual(one, two) ? "yes" : "NO"}`);
+  const differences = aClass().flatMap(({ name }, nth) =>
+    isDeepStrictEqual(one[nth], two[nth])
+      ? []
+      : `${name}: ${JSON.stringify(one[nth])} with one job, but ${JSON.stringify(two[nth])} with two`,
+  );
+  if (differences.length > 0) throw new Error(`The verdicts differ.\n${differences.join("\n")}`);
+  console.log("the verdicts are the same with one job and with two");
 }
 
 /** The time to start a process that waits for its submission. */

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { Graders, defaultLimits, type Graded, type Isolation } from "../../src/programs/grader/index.ts";
+import { Graders, type Graded, type Isolation } from "../../src/programs/grader/index.ts";
 import { isPass } from "../../src/course/judge/index.ts";
 import { whyNoBubblewrap } from "../programs/grader/bubblewrap.ts";
 import { inTurn } from "../turns.ts";
@@ -22,10 +22,7 @@ const shares = Object.entries(themes).map(
 const isolation: Isolation = { kind: "bubblewrap" };
 
 describe("hostile submissions", needs(whyNoBubblewrap()), () => {
-  const patient = new Graders({
-    isolation,
-    limits: { ...defaultLimits, call: 10_000, answering: 60_000, whole: 60_000 },
-  });
+  const patient = new Graders({ isolation, limits: { call: 10_000, whole: 60_000 } });
   const short = new Graders({ isolation, limits: { call: 300 } });
   const hurried = new Graders({ isolation, limits: { whole: 2_000 } });
   const small = new Graders({ isolation, limits: { heap: 16, call: 5_000 } });

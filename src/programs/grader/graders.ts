@@ -179,7 +179,7 @@ export class Graders {
 function overrunText(limit: TimeLimit, limits: Limits): string {
   const seconds = limits[limit] / 1_000;
   return limit === "answering"
-    ? `The solution takes more than ${seconds} seconds of processor time in total. A correct solution needs a tenth of that.`
+    ? `The solution takes more than ${seconds} seconds of processor time in total. A correct solution needs at most a tenth of that.`
     : `Judging did not finish within ${seconds} seconds${limit === "whole" ? " of processor time" : ""}: the solution is too slow, or has infinitely many states.`;
 }
 

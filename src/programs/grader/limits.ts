@@ -8,7 +8,10 @@ import { stepLimits } from "../../engine/check/index.ts";
 export interface Limits {
   /** The processor time for one answer, or for loading the module, in milliseconds. */
   readonly call: number;
-  /** The processor time for all answers of one process together, in milliseconds. A correct solution needs a tenth. */
+  /**
+   * The processor time for all answers of one process together, in milliseconds. It must outlast the total step budget,
+   * which takes 20 seconds on a slow machine, or chance would decide which of the two limits stops a submission.
+   */
   readonly answering: number;
   /** The judge's own processor time for the submission, in milliseconds. */
   readonly whole: number;
@@ -50,7 +53,7 @@ export function timesForAnswer(
 
 export const defaultLimits: Limits = {
   call: 2_000,
-  answering: 20_000,
+  answering: 60_000,
   whole: 30_000,
   asleep: 10_000,
   wall: 1_200_000,

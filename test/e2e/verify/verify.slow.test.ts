@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -75,9 +75,11 @@ describe.concurrent("paxoslab verify", () => {
   });
 
   it("loads a model as an ES module that imports paxoslab, even in a CommonJS project", async () => {
-    await write("package.json", '{ "type": "commonjs" }');
-    await write("coin.ts", coin);
-    const { code, out, err } = await verify(["coin.ts"]);
+    // In the shared folder, a concurrent test could read this package.json before it is complete.
+    await mkdir(join(folder, "commonjs"));
+    await write("commonjs/package.json", '{ "type": "commonjs" }');
+    await write("commonjs/coin.ts", coin);
+    const { code, out, err } = await verify(["commonjs/coin.ts"]);
     expect(err).toBe("");
     expect(out).toContain("Held: a coin");
     expect(code).toBe(0);

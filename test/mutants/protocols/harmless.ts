@@ -225,7 +225,11 @@ export const harmless: Readonly<Record<string, Readonly<Record<string, readonly 
       "update.onBlocks: block.view === view && digestOf(block) === name → digestOf(block) === name",
     ],
     "`locks` never returns null.": [
-      "update.update: lock !== null && lock.view > lockedQC.view → lock.view > lockedQC.view",
+      "update.update: lock !== null && lock.block !== lockedQC.block → lock.block !== lockedQC.block",
+    ],
+    "`locks` never returns null, and a QC for the locked block is never from a later view.": [
+      "update.update: lock !== null && lock.block !== lockedQC.block → lock !== null",
+      "update.update: lock !== null && lock.block !== lockedQC.block && replacesLock(lock, lockedQC) → replacesLock(lock, lockedQC)",
     ],
     "Only a send has `to`.": [
       'node.deliverToSelf: effect.kind === "send" && effect.to === self → effect.to === self',

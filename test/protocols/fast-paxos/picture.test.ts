@@ -30,3 +30,9 @@ it.each([
     { glyphs: [{ needed }], isFull },
   ]);
 });
+
+it("lets three votes of five choose a value on the vote sheet only in a classic round", () => {
+  const { isChosenBy } = picture().sheet!;
+  expect([isChosenBy(nodes(3), 1), isChosenBy(nodes(4), 1)]).toEqual([false, true]);
+  expect([isChosenBy(nodes(2), 2), isChosenBy(nodes(3), 2)]).toEqual([false, true]);
+});

@@ -51,7 +51,7 @@ export class SlowLine {
   /** All connections share the line. */
   async #turn(bytes: number): Promise<void> {
     this.#freeAt = Math.max(this.#freeAt, performance.now()) + (1000 * bytes) / bytesPerSecond;
-    await sleep(this.#freeAt - performance.now());
+    await sleep(Math.max(0, this.#freeAt - performance.now()));
     this.sent += bytes;
   }
 }

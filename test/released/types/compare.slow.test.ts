@@ -4,6 +4,11 @@ import { breaksBetween } from "./compare.ts";
 /** Each example declares X before and after a change. */
 type Examples = Readonly<Record<string, readonly [before: string, after: string]>>;
 
+/** A generic type that the compiler cannot evaluate until it knows P. */
+const keysOfType = (field: string, condition = "P[Key] extends Field"): string => `type Field = ${field};
+export type Only<P> = { [Key in keyof P as ${condition} ? Key : never]: P[Key] };
+export interface X<P> { a: Only<P> }`;
+
 /** The examples in which the comparison finds a break. */
 function broken(examples: Examples): readonly string[] {
   const side = (nth: 0 | 1) => ({
@@ -33,6 +38,8 @@ it("the API type comparison reports each change that stops a program from compil
       "interface X<T extends { a: 1; b: 2 }> { c: T['a'] }",
       "interface X<T extends { a: 1; b: 2 }> { c: T['b'] }",
     ],
+    "a condition changes": [keysOfType("1"), keysOfType("1", "Field extends P[Key]")],
+    "a type to which a condition refers changes": [keysOfType("1"), keysOfType("2")],
     "a parameter is narrowed": ["declare function X(a: number): void;", "declare function X(a: 1): void;"],
     "a parameter of a method is narrowed": [
       "declare class X { m(a: number): void; }",
@@ -61,6 +68,7 @@ it("the API type comparison accepts backward-compatible additions", () => {
     broken({
       "an optional field": ["interface X { a: 1 }", "interface X { a: 1; b?: 1 }"],
       "an optional parameter": ["declare function X(): void;", "declare function X(a?: 1): void;"],
+      "a type beside an unchanged condition": [keysOfType("1"), `${keysOfType("1")}\nexport type Y = 1;`],
       "a wider parameter": ["declare function X(a: 1): void;", "declare function X(a: number): void;"],
       "a field of a result": ["declare function X(): { a: 1 };", "declare function X(): { a: 1; b: 1 };"],
       "a new name with an alias": [

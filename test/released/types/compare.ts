@@ -9,6 +9,7 @@ import { posix } from "node:path";
 import ts from "typescript-5";
 import type { Declarations } from "./declarations.ts";
 import { removedFrom } from "./removed.ts";
+import { withSharedAliases } from "./shared-aliases.ts";
 
 export interface Break {
   readonly entryPoint: string;
@@ -43,6 +44,8 @@ export function breaksBetween(before: Declarations, after: Declarations): readon
       else pairs.set(`declare let _: ${old}; _ = null! as ${current};`, { entryPoint, name });
     }
   }
+  for (const [path, text] of withSharedAliases(names, `${folder}/before/`, `${folder}/after/`))
+    texts.set(path, text);
   const lines = [...pairs.keys()].map((line) => `namespace _ { ${line} }`);
   const program = programOf(texts.set(`${folder}/program.ts`, lines.join("\n")));
   const file = program.getSourceFile(`${folder}/program.ts`)!;

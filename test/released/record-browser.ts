@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { solutions } from "../course/board/solutions.ts";
 import { playOn } from "../e2e/board.ts";
-import { RepairOnPage } from "../e2e/opening.ts";
+import { RepairOnPage, rightCards } from "../e2e/opening.ts";
 
 export type BrowserSample = Readonly<
   Record<"localStorage" | "sessionStorage", Readonly<Record<string, string>>>
@@ -14,7 +14,8 @@ export type BrowserSample = Readonly<
 export async function recordBrowser(page: Page, folder: string): Promise<void> {
   await page.goto(new URL("/", page.url()).href);
   const opening = new RepairOnPage(page);
-  await opening.win(1, 3);
+  await replaceFirstRule(page);
+  await opening.win(2, 3);
   await opening.skipAttack(4);
   await opening.submit("attempt === answered");
   await opening.press("Next round");
@@ -41,4 +42,20 @@ export async function recordBrowser(page: Page, folder: string): Promise<void> {
   );
   const sample = await page.evaluate(() => JSON.stringify({ localStorage, sessionStorage }));
   writeFileSync(join(folder, "browser.json"), sample);
+}
+
+/** Wins the first round with a typed rule, which a card in another browser replaces, so that it is stored as an earlier rule. */
+async function replaceFirstRule(page: Page): Promise<void> {
+  const context = page.context();
+  await using other = await context.browser()!.newPage({ storageState: await context.storageState() });
+  await other.goto(page.url());
+  const [game, stale] = [new RepairOnPage(page), new RepairOnPage(other)];
+  await game.skipAttack(1);
+  await stale.skipAttack(1);
+  const saved = async (tab: Page) =>
+    tab.waitForResponse((response) => /"repairs":\[\{/.test(response.request().postData() ?? ""));
+  await Promise.all([saved(page), game.submit("voters.length > 1")]);
+  await Promise.all([saved(other), stale.press(rightCards[0]!)]);
+  await page.reload();
+  await game.see("Your earlier rule: voters.length > 1");
 }

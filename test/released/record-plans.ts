@@ -14,7 +14,16 @@ import { lessonsOfCourse } from "../programs/workshop/course.ts";
 import { packSamples } from "./samples.ts";
 
 /** Oldest first, so that the last wording of a question wins. */
-const releases = ["e625aea", "d8b131c4", "a66399b5", "01e32498", "f1643c5e", "28cd3314", "509acf58"];
+const releases = [
+  "e625aea",
+  "d8b131c4",
+  "a66399b5",
+  "01e32498",
+  "f1643c5e",
+  "28cd3314",
+  "509acf58",
+  "4cf650b4",
+];
 
 const git = (...args: readonly string[]): string =>
   execFileSync("git", args, { encoding: "utf8", maxBuffer: 1e9 });

@@ -49,6 +49,7 @@ const samples = [
   "learner/notebooks/.handed-out.json",
   "learner/notebooks/00-welcome.ipynb",
   "learner/notebooks/01-bmc-meeting.ipynb",
+  "learner/notebooks/06b-what-to-forget.ipynb",
 ];
 
 /** @param folder has the results of `observeOutputs` for the same release. */
@@ -191,7 +192,7 @@ async function updateLesson(root: string, folder: string): Promise<void> {
     cpSync(join(work, file), join(folder, "updated", file));
 }
 
-/** Adds a note to the copy of lesson 00, and leaves that of lesson 01 as it was handed out. */
+/** Adds a note to the copy of lesson 00, and leaves those of 01, which has slide types, and 06b, which has a tag, as they were. */
 async function editInJupyterLab(place: Place): Promise<void> {
   await run(place, "jupyter --work learner -- --version");
   const file = join(place.folder, "learner/notebooks/00-welcome.ipynb");

@@ -17,8 +17,11 @@ import { program } from "../program.ts";
 /** The length of the recorded win of each level, from level 1 on. */
 const wins = [4, 5, 4, 6, 7, 7, 5, 6, 5, 5, 6, 7, 4];
 
-// 28cd3314 kept the levels in the browser, and 509acf58 keeps them in the work folder.
-describe.each(inTurn(["28cd3314", "509acf58"]))(
+/** A failing run opens at the step that its report marks: none at first, then the restart, and later the failing reply. */
+const openingSteps = { "28cd3314": 9, "509acf58": 6, "4cf650b4": 8 };
+
+// 28cd3314 kept the levels in the browser, and later releases keep them in the work folder.
+describe.each(inTurn(["28cd3314", "509acf58", "4cf650b4"]))(
   "a learner who has used release %s",
   needs(whyNoBrowser),
   (release) => {
@@ -92,10 +95,16 @@ describe.each(inTurn(["28cd3314", "509acf58"]))(
         await new RepairOnPage(page, "Level 11:").see("term >= currentTerm - 1");
       });
 
+    if (!["28cd3314", "509acf58"].includes(release))
+      it("still shows a typed rule that a card has replaced", async () => {
+        await open("/");
+        const earlier = new RepairOnPage(page).board.getByText("Your earlier rule:");
+        expect(await earlier.textContent()).toBe("Your earlier rule: voters.length > 1");
+      });
+
     it("shows the last report on a project, with its failing run", async () => {
       await open("/exercises/kv-server");
-      // Since 509acf58, a report marks the step that matters, and its run opens there.
-      await page.getByText(release === "28cd3314" ? "step 9 of 9" : "step 6 of 9").waitFor();
+      await page.getByText(`step ${openingSteps[release]} of 9`).waitFor();
       expect(await page.getByRole("list", { name: "Stages" }).locator('[data-state="failed"]').count()).toBe(
         1,
       );

@@ -9,7 +9,7 @@ import { unpackSamples } from "../../released/samples.ts";
 import { inTurn } from "../../turns.ts";
 import { program } from "../program.ts";
 
-const releases = ["01e32498", "f1643c5e", "28cd3314", "509acf58"];
+const releases = ["01e32498", "f1643c5e", "28cd3314", "509acf58", "4cf650b4"];
 
 describe.each(inTurn(releases))("files saved by release %s", (release) => {
   const place = { program, folder: folderOfSuite() };

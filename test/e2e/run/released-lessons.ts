@@ -9,7 +9,7 @@ import { needs, whyNoHistory } from "../../needs.ts";
 
 /** The last release whose lessons had fact comments. They show that `--facts` still understands them. */
 const withFacts = "01e32498";
-const releases = ["d8b131c4", "a66399b5", withFacts, "f1643c5e", "28cd3314", "509acf58"];
+const releases = ["d8b131c4", "a66399b5", withFacts, "f1643c5e", "28cd3314", "509acf58", "4cf650b4"];
 
 /** The cells of that release whose facts no longer hold. All but the last quote text for people that f1643c5e reworded. */
 const outdatedFacts: Readonly<Record<string, readonly string[]>> = {

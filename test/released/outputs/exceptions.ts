@@ -62,6 +62,7 @@ export const exceptions: Readonly<Record<string, readonly Exception[]>> = {
   f1643c5e: [unfinishedSearch],
   "28cd3314": [unfinishedSearch],
   "509acf58": [],
+  "4cf650b4": [],
 };
 
 interface Exception {

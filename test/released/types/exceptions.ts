@@ -81,6 +81,7 @@ export const exceptions: Readonly<Record<string, readonly Amendment[]>> = {
   f1643c5e: [],
   "28cd3314": [],
   "509acf58": [],
+  "4cf650b4": [],
 };
 
 /** @throws Error for an amendment that matches nothing. */

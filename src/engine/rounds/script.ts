@@ -1,7 +1,7 @@
 // Converts between schedules and the scripts of the model checker, which name every message and timer.
 import {
   isStartCrash,
-  runWithChoices,
+  eachOutcome,
   sameData,
   type Input,
   type NodeId,
@@ -76,14 +76,12 @@ function outcomeOf(
   { before, input, context, transition }: StepTaken<ProtocolTypes>,
   protocol: Protocol<ProtocolTypes>,
 ): number {
-  let picks: readonly number[] = [];
-  for (let outcome = 0; ; outcome++) {
-    const { result, next } = runWithChoices(picks, (choose) =>
-      protocol.step(before, input, { ...context, choose }),
-    );
-    if (next === null || sameData(result, transition)) return outcome;
-    picks = next;
+  let outcome = -1;
+  for (const result of eachOutcome((choose) => protocol.step(before, input, { ...context, choose }))) {
+    outcome++;
+    if (sameData(result, transition)) break;
   }
+  return outcome;
 }
 
 /** No counterexample of a small model has more messages in flight to one server, or more timers. */

@@ -195,7 +195,7 @@ export {
   anyModel,
 } from "./family.ts";
 export { markPure, isKnownPure } from "./purity.ts";
-export { runOutcome, runWithChoices, maxOutcomes } from "./outcomes.ts";
+export { eachOutcome, hasOutcomes, runOutcome, runWithChoices, maxOutcomes } from "./outcomes.ts";
 export { closestMatch } from "./nearest.ts";
 export type {
   Arrival,

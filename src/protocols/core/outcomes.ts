@@ -29,6 +29,38 @@ export function runWithChoices<T>(picks: readonly number[], step: (choose: Choos
   return { result, chosen, next };
 }
 
+/** Yields the result of each outcome of a step, in order. An outcome is run only when it is asked for. */
+export function* eachOutcome<T>(step: (choose: Chooser) => T): Generator<T, void> {
+  for (let picks: readonly number[] | null = []; picks !== null;) {
+    const path: ChoicePath<T> = runWithChoices(picks, step);
+    yield path.result;
+    picks = path.next;
+  }
+}
+
+/**
+ * Whether a step has exactly the expected outcomes, in order. It stops at the first difference, and never runs more outcomes
+ * than are expected. An outcome that throws is a difference too.
+ */
+export function hasOutcomes<T, E>(
+  step: (choose: Chooser) => T,
+  expected: readonly E[],
+  matches: (result: T, expected: E) => boolean,
+): boolean {
+  let picks: readonly number[] | null = [];
+  try {
+    for (const outcome of expected) {
+      if (picks === null) return false;
+      const path: ChoicePath<T> = runWithChoices(picks, step);
+      if (!matches(path.result, outcome)) return false;
+      picks = path.next;
+    }
+  } catch {
+    return false;
+  }
+  return picks === null;
+}
+
 /**
  * Runs the step with the choices that lead to the given outcome, or to the last one if there are fewer outcomes. Outcomes are
  * numbered from 0, with the last choice varying fastest.

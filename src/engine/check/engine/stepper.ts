@@ -1,5 +1,6 @@
 import {
   groupedBy,
+  hasOutcomes,
   sameData,
   unfrozenCopy,
   PlainDataError,
@@ -210,23 +211,16 @@ export class Stepper<V extends ProtocolTypes> {
     before: V["state"],
     on: Input<V>,
   ): boolean {
-    let picks: readonly number[] | null = [];
-    try {
-      for (const { state: after, effectsId } of next) {
-        if (picks === null) return false;
+    return hasOutcomes(
+      (choose) => {
         this.#calls++;
-        const branch: ReturnType<typeof runWithChoices<Transition<V>>> = runWithChoices(picks, (choose) =>
-          this.#protocol.step(before, on, { self, now, choose }),
-        );
-        const result = branch.result.state === before ? state : branch.result.state;
-        if (!sameData(result, this.#states.value(after))) return false;
-        if (!sameData(branch.result.effects, this.#effects.value(effectsId))) return false;
-        picks = branch.next;
-      }
-    } catch {
-      return false;
-    }
-    return picks === null;
+        return this.#protocol.step(before, on, { self, now, choose });
+      },
+      next,
+      (result, expected) =>
+        sameData(result.state === before ? state : result.state, this.#states.value(expected.state)) &&
+        sameData(result.effects, this.#effects.value(expected.effectsId)),
+    );
   }
 
   /** Repeats a step on an unfrozen copy, sometimes with its fields reversed. */

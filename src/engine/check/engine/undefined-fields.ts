@@ -1,5 +1,5 @@
 import {
-  runWithChoices,
+  hasOutcomes,
   sameData,
   undefinedFieldIn,
   type Protocol,
@@ -64,26 +64,15 @@ function resultsOf<V extends ProtocolTypes>(
   state: V["state"],
 ): readonly Transition<V>[] | null {
   const results: Transition<V>[] = [];
-  let picks: readonly number[] | null = [];
-  try {
-    for (const expected of outcomes) {
-      if (picks === null) return null;
-      const branch: ReturnType<typeof runWithChoices<Transition<V>>> = runWithChoices(picks, (choose) =>
-        protocol.step(state, input, { self, now, choose }),
-      );
-      if (
-        !sameData(branch.result.state, expected.state) ||
-        !sameData(branch.result.effects, expected.effects)
-      )
-        return null;
-      results.push(branch.result);
-      picks = branch.next;
-    }
-  } catch {
-    // The step did not throw in the search, so throwing is a difference too.
-    return null;
-  }
-  return picks === null ? results : null;
+  const isSame = hasOutcomes(
+    (choose) => protocol.step(state, input, { self, now, choose }),
+    outcomes,
+    (result, expected) => {
+      results.push(result);
+      return sameData(result.state, expected.state) && sameData(result.effects, expected.effects);
+    },
+  );
+  return isSame ? results : null;
 }
 
 const whyItDiffers = (state: unknown): string =>

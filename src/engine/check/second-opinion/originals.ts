@@ -1,17 +1,16 @@
 // Random runs can miss a rare step. But whether code can tell an object from its copy is a question about a single call, and a search
 // has recorded all distinct calls. This file repeats them on the data as earlier calls returned it.
 import {
+  eachOutcome,
   hashOf,
   isObject,
   namesOf,
   normalised,
-  runWithChoices,
   sameData,
   unfrozenCopy,
   type Model,
   type Observation,
   type ProtocolTypes,
-  type Transition,
 } from "../../../protocols/core/index.ts";
 import { differsByIdentity } from "../engine/stepper.ts";
 import { checkpoint } from "../interruption.ts";
@@ -69,20 +68,17 @@ export class Originals<V extends ProtocolTypes> {
       event: call.input,
       run(state, input) {
         const results: unknown[] = [];
-        for (let picks: readonly number[] | null = []; picks !== null;) {
-          const { result, next }: ReturnType<typeof runWithChoices<Transition<V>>> = runWithChoices(
-            picks,
-            (choose) =>
-              protocol.step(state as V["state"], input as typeof call.input, {
-                self: call.node,
-                now: call.now,
-                choose,
-              }),
-          );
+        const outcomes = eachOutcome((choose) =>
+          protocol.step(state as V["state"], input as typeof call.input, {
+            self: call.node,
+            now: call.now,
+            choose,
+          }),
+        );
+        for (const result of outcomes) {
           results.push(result.state);
           // A payload is kept apart from its effect, since it comes back in another kind of event.
           for (const effect of result.effects) results.push(withPayload(effect, null), payloadOf(effect));
-          picks = next;
         }
         return results;
       },

@@ -4,3 +4,4 @@ export { capitalise, formatCount, formatList, pluralise } from "./english.ts";
 export { escapeHtml, escapeMarkdown, escapeRegExp, escapeXml, shellArgument } from "./escape.ts";
 export { isRecord } from "./record.ts";
 export { frameLocations } from "./stack-trace.ts";
+export { truncate, truncateToFit } from "./truncate.ts";

@@ -9,6 +9,8 @@ import {
   formatList,
   pluralise,
   shellArgument,
+  truncate,
+  truncateToFit,
 } from "../../src/text/index.ts";
 import { needsPosix } from "../needs.ts";
 
@@ -47,3 +49,9 @@ it.each(["work/kv-server.ts", "Zoë's course [2] (1)/*.ts", "it's $5", 'a "b" `c
     expect(execSync(`printf '<%s>' ${shellArgument(path)}`, { encoding: "utf8" })).toBe(`<${path}>`);
   },
 );
+
+it("`truncate` adds the ellipsis to the length, and `truncateToFit` counts it in the width", () => {
+  expect([truncate("abcd", 4), truncateToFit("abcd", 4)]).toEqual(["abcd", "abcd"]);
+  expect([truncate("abcde", 4), truncateToFit("abcde", 4)]).toEqual(["abcd…", "abc…"]);
+  expect(truncate("abcde", 4, " …")).toBe("abcd …");
+});

@@ -12,7 +12,7 @@ import {
   type Time,
 } from "../../protocols/core/index.ts";
 import type { Trace } from "../../engine/sim/index.ts";
-import { isRecord } from "../../text/index.ts";
+import { isRecord, truncateToFit } from "../../text/index.ts";
 
 /** Turns a protocol's data into text for figures. Callers may replace each function. */
 export interface Words {
@@ -68,7 +68,7 @@ export function formatValue(value: unknown, maxLength?: number): string {
 
 /** Truncates a string to at most `maxLength` characters. */
 export function shortened(text: string, maxLength = 40): string {
-  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`;
+  return truncateToFit(text, maxLength);
 }
 
 export function ballotOf(data: unknown): Ballot | null {

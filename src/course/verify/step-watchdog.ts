@@ -4,7 +4,6 @@ import {
   ModelFault,
   neverEnds,
   failedStep,
-  shortened,
   type RunningCall,
   survivingTermination,
   timingCalls,
@@ -13,7 +12,7 @@ import {
   workMeter,
 } from "../../engine/check/index.ts";
 import { formatValue } from "../../protocols/core/index.ts";
-import { formatCount } from "../../text/index.ts";
+import { formatCount, truncate } from "../../text/index.ts";
 import { now, TimeLimitError, withTimeLimit } from "./time-limit.ts";
 
 /**
@@ -54,7 +53,7 @@ export async function withWatchdog<T>(stepSeconds: number, check: (watch: Watch)
 
 function endlessCallText({ step }: RunningCall, limit: string): string {
   if (step === undefined) return neverEnds("`initial`, or a property or predicate of the model,", limit);
-  const state = shortened(formatValue(step.state), 2_000);
+  const state = truncate(formatValue(step.state), 2_000);
   return `${failedStep(step.node, step.input)}: ${neverEnds("`step`", limit)}\nIts state was ${state}.`;
 }
 

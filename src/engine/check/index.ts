@@ -93,7 +93,6 @@ export {
   needsTooMuchMemory,
   neverEnds,
   OutputLimit,
-  shortened,
   SizeGuard,
   stepLimits,
   type Excess,

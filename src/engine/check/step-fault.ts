@@ -5,7 +5,7 @@ import {
   type Script,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
-import { shortened } from "./step-limits.ts";
+import { truncate } from "../../text/index.ts";
 
 /** How `step` can break its contract. (Endless loops must be stopped from outside.) */
 export type FaultKind = "throws" | "changes its input" | "returns garbage" | "is not deterministic";
@@ -25,7 +25,7 @@ interface FaultDetails {
 /** Nobody reads data that fills a screen, and it would bury the rest of the message. */
 export function shown(data: unknown): string {
   const text = formatValue(data);
-  return text.length > 2_000 ? shortened(text) : text;
+  return text.length > 2_000 ? truncate(text) : text;
 }
 
 /** `step` broke its contract. The first line of the message is a sentence with the state and the input. */

@@ -11,7 +11,7 @@ import {
   type ProtocolTypes,
   type Transition,
 } from "../../protocols/core/index.ts";
-import { formatCount } from "../../text/index.ts";
+import { formatCount, truncate } from "../../text/index.ts";
 
 export const stepLimits = {
   seconds: 10,
@@ -54,10 +54,10 @@ function occasion(input: Input<ProtocolTypes>, servers: number | undefined): str
     case "timer":
       return `when its timer ${JSON.stringify(input.timer)} fired`;
     case "request":
-      return `on the request ${shortened(formatData(input.request))}`;
+      return `on the request ${truncate(formatData(input.request))}`;
     case "message": {
       const sender = servers === undefined ? `node ${input.from}` : nameOf(input.from, servers);
-      return `on the message ${shortened(formatData(input.message))} from ${sender}`;
+      return `on the message ${truncate(formatData(input.message))} from ${sender}`;
     }
   }
 }
@@ -65,9 +65,6 @@ function occasion(input: Input<ProtocolTypes>, servers: number | undefined): str
 /** Clients are called by their node ids, because those are what a server's state and messages contain. */
 export const nameOf = (node: NodeId, servers: number): string =>
   `${node < servers ? "server" : "client"} ${node}`;
-
-export const shortened = (text: string, length = 200): string =>
-  text.length > length ? `${text.slice(0, length)}…` : text;
 
 /** Sizes are forgotten after this many steps, because a step may have changed an object in place. */
 const stepsPerCache = 64;
@@ -97,7 +94,7 @@ export class SizeGuard {
   }
 
   tooLarge(what: string, data: unknown, limit: number = stepLimits.bytes): string {
-    const field = shortened(largestField(data, this.#known), 80);
+    const field = truncate(largestField(data, this.#known), 80);
     const where = field === "" ? "" : `, mostly in \`${field}\``;
     return `${what} has grown to more than ${Math.floor(limit / 2 ** 20)} MB${where}. Keep only what later steps need.`;
   }

@@ -12,8 +12,9 @@ import {
   type Transition,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
+import { truncate } from "../../text/index.ts";
 import { StepFault, type FaultKind } from "./step-fault.ts";
-import { shortened, SizeGuard } from "./step-limits.ts";
+import { SizeGuard } from "./step-limits.ts";
 import { callPurely, muted } from "./surroundings.ts";
 
 /** The arguments of a step. */
@@ -114,7 +115,7 @@ function callStep<V extends ProtocolTypes>(
   } catch (error) {
     throw mutatesArguments(protocol, call, context)
       ? stepFault(protocol, call, "changes its input", mutationAdvice, error)
-      : stepFault(protocol, call, "throws", shortened(formatThrown(error), 2_000), error);
+      : stepFault(protocol, call, "throws", truncate(formatThrown(error), 2_000), error);
   }
 }
 

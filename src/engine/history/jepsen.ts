@@ -1,6 +1,6 @@
 import { sameData } from "../../protocols/core/index.ts";
 import { brief } from "../../protocols/properties/index.ts";
-import { isRecord } from "../../text/index.ts";
+import { isRecord, truncate } from "../../text/index.ts";
 import { nameIn, readEdn, textOf } from "./edn.ts";
 import { inferObject } from "./jepsen-objects.ts";
 import { isTransaction } from "./transactions.ts";
@@ -233,10 +233,7 @@ function fieldOf(entry: object, name: string): unknown {
   return found?.[1];
 }
 
-const quoted = (value: unknown): string => {
-  const text = textOf(value);
-  return text.length <= 40 ? text : `${text.slice(0, 40)}…`;
-};
+const quoted = (value: unknown): string => truncate(textOf(value), 40);
 
 /** Matches the end of a log line such as `INFO jepsen.util - 3 :ok :read 4`. */
 const logged = /(?:^|\s)(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:([\w-]+)(?:\s+(\S.*))?$/;

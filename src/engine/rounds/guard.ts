@@ -8,8 +8,9 @@ import {
   type ProtocolTypes,
   type Transition,
 } from "../../protocols/core/index.ts";
+import { truncate } from "../../text/index.ts";
 import { mutatesArguments, shapeProblem } from "../check/step.ts";
-import { failedStep, shortened, SizeGuard } from "../check/step-limits.ts";
+import { failedStep, SizeGuard } from "../check/step-limits.ts";
 import { callPurely } from "../check/surroundings.ts";
 import { serverLimits } from "./schedule.ts";
 
@@ -82,7 +83,7 @@ export function guardedServer(server: AnyProtocol, servers: number, nodes: numbe
 /** Compares names, because `instanceof` fails for errors from another realm, such as a notebook. */
 const isTypeError = (error: unknown): boolean => (error as Error | null)?.name === "TypeError";
 
-const thrown = (error: unknown): string => shortened(formatThrown(error)).replace(/\.$/, "");
+const thrown = (error: unknown): string => truncate(formatThrown(error)).replace(/\.$/, "");
 
 const mutation = (error: unknown): string =>
   `\`step\` changed its state or its input in place (${thrown(error)}). Return a modified copy instead.`;
@@ -93,7 +94,7 @@ function effectsProblem({ effects }: Transition<ProtocolTypes>, servers: number)
   for (const effect of effects) {
     if (effect.kind !== "send" || effect.to < servers || isReply(effect.message)) continue;
     return (
-      `it sends ${shortened(formatValue(effect.message))} to client ${effect.to}. ` +
+      `it sends ${truncate(formatValue(effect.message))} to client ${effect.to}. ` +
       `A client understands only { kind: "reply", sequence, result }, with the sequence number of its call.`
     );
   }

@@ -1,5 +1,6 @@
-import { excessText, failedStep, shortened } from "../../engine/check/index.ts";
+import { excessText, failedStep } from "../../engine/check/index.ts";
 import { formatValue, type Protocol, type ProtocolTypes } from "../../protocols/core/index.ts";
+import { truncate } from "../../text/index.ts";
 import type { Overrun, StepRecord } from "./step-record.ts";
 
 export interface RecordingOptions {
@@ -24,7 +25,7 @@ export function recordedProtocol(
     step(state, input, context) {
       const step = (): ReturnType<typeof protocol.step> => protocol.step(state, input, context);
       if (record.steps + 1 < describedFrom) return record.during(null, step);
-      const before = withState ? `\0\nIts state was ${shortened(formatValue(state), 2_000)}.` : "";
+      const before = withState ? `\0\nIts state was ${truncate(formatValue(state), 2_000)}.` : "";
       return record.during(`${failedStep(context.self, input, servers)}: \`step\`${before}`, step);
     },
   };

@@ -1,3 +1,4 @@
+import { truncateToFit } from "../../text/index.ts";
 import { formatData } from "./data/index.ts";
 import { hintsIn, withNames } from "./field-hints.ts";
 import type { Name } from "./nodes.ts";
@@ -115,8 +116,7 @@ const maxLineLength = 34;
 
 /** Formats data for a line of a state card, truncated to fit. A string is shown without quotation marks. */
 export function briefly(data: unknown): string {
-  const text = typeof data === "string" ? data : formatData(data);
-  return text.length <= maxLineLength ? text : `${text.slice(0, maxLineLength - 1)}…`;
+  return truncateToFit(typeof data === "string" ? data : formatData(data), maxLineLength);
 }
 
 /** The card lines for the last entries of a log, such as `slot 3` → `drains`. */

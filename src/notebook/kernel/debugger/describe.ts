@@ -1,6 +1,7 @@
 // Formats values for the debugger's variables view, from the previews that V8 provides.
 import { inspect } from "node:util";
 import type { Protocol } from "devtools-protocol";
+import { truncate } from "../../../text/index.ts";
 import { asWritten } from "../worker/protocol.ts";
 
 export type RemoteObject = Protocol.Runtime.RemoteObject;
@@ -104,6 +105,5 @@ function describeFunction(description: string): string {
 }
 
 function quote(text: string): string {
-  const shown = text.length > textLimit ? `${text.slice(0, textLimit)}…` : text;
-  return inspect(shown, { breakLength: Number.POSITIVE_INFINITY, maxStringLength: null });
+  return inspect(truncate(text, textLimit), { breakLength: Number.POSITIVE_INFINITY, maxStringLength: null });
 }

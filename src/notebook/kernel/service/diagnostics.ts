@@ -2,7 +2,7 @@ import type { Diagnostic } from "vscode-languageserver-types";
 import { codeFrame } from "../language/position.ts";
 import type { Position, CellError } from "../worker/protocol.ts";
 import type { CellText } from "./notebook.ts";
-import { formatCount } from "../../../text/index.ts";
+import { formatCount, truncateToFit } from "../../../text/index.ts";
 
 /** TypeScript's error code for a package without type declarations. */
 const packageWithoutTypes = 7016;
@@ -147,7 +147,7 @@ function hintKey({ code, subject }: CellDiagnostic): string {
 export function adviceFor(diagnostic: CellDiagnostic): string {
   const { code, message, subject, after, isWarning } = diagnostic;
   const [summary = ""] = message.split("\n");
-  const snippet = truncate(subject);
+  const snippet = snippetOf(subject);
   const [type = "", other = ""] = quotedFragments(summary);
   if (code === packageWithoutTypes) return summary;
   if (isWarning) return `\`${snippet}\` is not defined yet; a later cell may define it.`;
@@ -192,12 +192,12 @@ function adviseOnType(actual: string, expected: string, value?: string): string 
   if (expected === "never")
     return "TypeScript assumes that an array which starts empty stays empty; initialise it with `[] as any[]`.";
   const but = value === undefined ? "not" : `and \`${value}\` is of type`;
-  return `TypeScript expects a value of type ${truncate(expected)} here, ${but} ${truncate(actual)}.`;
+  return `TypeScript expects a value of type ${snippetOf(expected)} here, ${but} ${snippetOf(actual)}.`;
 }
 
 function adviseOnKey({ message, subject, after }: CellDiagnostic): string {
   const [, object = subject, key = ""] = /^(.+?)\[(.+)\]$/s.exec(subject) ?? [];
-  const name = truncate(object);
+  const name = snippetOf(object);
   if (message.includes("index type '{}'")) return adviseOnEmptyObject(name, after);
   const fix = /^["'`]/.test(key) ? `(${name} as any)[${key}]` : `${name}[${key} as keyof typeof ${name}]`;
   return `TypeScript does not know whether \`${name}\` has this key; it accepts \`${fix}\`.`;
@@ -228,7 +228,6 @@ function adviseOnProperty({ message, subject, before, olderClass }: CellDiagnost
 
 const maxSnippetLength = 40;
 
-function truncate(text: string): string {
-  const line = text.replaceAll(/\s+/g, " ");
-  return line.length <= maxSnippetLength ? line : `${line.slice(0, maxSnippetLength - 1)}…`;
+function snippetOf(text: string): string {
+  return truncateToFit(text.replaceAll(/\s+/g, " "), maxSnippetLength);
 }

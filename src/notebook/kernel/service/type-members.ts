@@ -2,6 +2,7 @@
  * Adds the members of a type to its hover text, for both the kernel's compiler and the browser's. The compiler does the
  * expanding; this file asks for the inherited fields too, and keeps the result short.
  */
+import { truncateToFit } from "../../../text/index.ts";
 
 /** Returns the compiler's hover text for an offset in the code, with the types in it expanded by one level. */
 export type Expand = (code: string, offset: number) => Promise<string | undefined>;
@@ -65,7 +66,7 @@ function describeAlias(plain: string, expanded: string): string {
   const expandedFields = fieldsOf(shown);
   if (expandedFields) return block(`${header} =`, expandedFields);
   const members = membersOf(shown);
-  if (members.length === 1 || !shown.includes("{")) return `${header} = ${clip(shown, maxLength)}`;
+  if (members.length === 1 || !shown.includes("{")) return `${header} = ${truncateToFit(shown, maxLength)}`;
   return `${header} =\n${lines(members.map((member) => `| ${member}`))}`;
 }
 
@@ -88,11 +89,8 @@ const block = (header: string, fields: readonly string[]): string =>
 
 function lines(items: readonly string[]): string {
   const shown = items.length > maxLines ? [...items.slice(0, maxLines - 1), "// …"] : items;
-  return shown.map((item) => `  ${clip(item, maxLineLength)}`).join("\n");
+  return shown.map((item) => `  ${truncateToFit(item, maxLineLength)}`).join("\n");
 }
-
-const clip = (text: string, length: number): string =>
-  text.length > length ? `${text.slice(0, length - 1)}…` : text;
 
 /** Puts a declaration on one line. As in the API reference, `readonly` is left out before a field. */
 const compact = (declaration: string): string =>

@@ -1,4 +1,4 @@
-import { failedStep, shapeProblem, shortened, SizeGuard, stepLimits } from "../../../engine/check/index.ts";
+import { failedStep, shapeProblem, SizeGuard, stepLimits } from "../../../engine/check/index.ts";
 import {
   formatThrown,
   isKnownPure,
@@ -6,6 +6,7 @@ import {
   type Protocol,
   type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
+import { truncate } from "../../../text/index.ts";
 import { faultInFile } from "../../protocol-file/import.ts";
 import { isRunnable } from "../../protocol-file/servers.ts";
 import { guardThisProcess, recordedProtocol } from "../../step-guard/index.ts";
@@ -31,7 +32,7 @@ export function guardedNode(protocol: Protocol<ProtocolTypes>): Protocol<Protoco
       try {
         transition = recorded.step(state, input, context);
       } catch (error) {
-        throw fail(`\`step\` threw ${shortened(faultInFile(error) ?? formatThrown(error), 2_000)}.`, error);
+        throw fail(`\`step\` threw ${truncate(faultInFile(error) ?? formatThrown(error), 2_000)}.`, error);
       }
       if (!isRunnable(transition))
         throw fail(`\`step\` returned an invalid result, because ${shapeProblem(transition, Infinity)}`);

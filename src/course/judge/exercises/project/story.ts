@@ -1,6 +1,6 @@
 /** Turns the playback of a project's failing run into text that fits a terminal. */
 import { stepLimits } from "../../../../engine/check/index.ts";
-import { capitalise, formatCount, formatList } from "../../../../text/index.ts";
+import { capitalise, formatCount, formatList, truncate } from "../../../../text/index.ts";
 import type { Move, Playback } from "../../../player/index.ts";
 import { stepsIn } from "../../breach-report.ts";
 import type { FailingRun } from "../../exercise.ts";
@@ -99,13 +99,10 @@ function outputLines(printed: readonly string[]): readonly string[] {
   const lines = printed.flatMap((text) => text.split(/\r\n?|\n/));
   const more = lines.length - perStep.lines;
   return [
-    ...lines.slice(0, perStep.lines).map((line) => shortened(line, perStep.columns)),
+    ...lines.slice(0, perStep.lines).map((line) => truncate(line, perStep.columns, " …")),
     ...(more > 0 ? [`… ${formatCount(more, "more line")}`] : []),
   ].map((line) => `│ ${line}`);
 }
-
-const shortened = (text: string, length: number): string =>
-  text.length > length ? `${text.slice(0, length)} …` : text;
 
 /** If the whole run has printed too much, keeps the output that is nearest to the failure. */
 export function boundedOutput(printed: readonly (readonly string[])[]): readonly (readonly string[])[] {

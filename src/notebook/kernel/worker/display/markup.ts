@@ -1,5 +1,5 @@
 import { type Representations, propertyValue, hasProperty, isInspectable, methodOf } from "./properties.ts";
-import { escapeHtml } from "../../../../text/index.ts";
+import { escapeHtml, truncate } from "../../../../text/index.ts";
 
 /** The longest markup shown as text, in characters. */
 const textLimit = 2_000;
@@ -41,7 +41,7 @@ export function renderElement(value: unknown): Representations | undefined {
   return {
     "text/html": /^\s*<(?:svg|figure)\b/i.test(html) ? withImages(html) : html,
     ...(isSvg(html) && { "image/svg+xml": toStandaloneSvg(asXml(html)) }),
-    ...(isElement && { "text/plain": truncate(html) }),
+    ...(isElement && { "text/plain": truncate(html, textLimit) }),
   };
 }
 
@@ -79,10 +79,6 @@ function asXml(svg: string): string {
 
 /** Serialises JSON with `<` escaped, so that it cannot close the enclosing script element. */
 export const jsonForScript = (value: unknown): string => JSON.stringify(value).replaceAll("<", "\\u003c");
-
-function truncate(html: string): string {
-  return html.length > textLimit ? `${html.slice(0, textLimit)}…` : html;
-}
 
 /** A URL as a link. */
 export function renderLink(value: unknown): Representations | undefined {

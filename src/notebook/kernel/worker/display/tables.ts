@@ -1,5 +1,5 @@
 import { types } from "node:util";
-import { escapeHtml, pluralise } from "../../../../text/index.ts";
+import { escapeHtml, pluralise, truncate, truncateToFit } from "../../../../text/index.ts";
 import {
   hasProperty,
   isInspectable,
@@ -189,8 +189,7 @@ function cellText(row: Row, name: string): string {
   const value: unknown = property.value;
   if (value === undefined) return "";
   if (typeof value === "number" && value !== 0) return String(value);
-  const text = typeof value === "string" ? value : describeBriefly(value);
-  return text.length > textLimit ? `${text.slice(0, textLimit)}…` : text;
+  return truncate(typeof value === "string" ? value : describeBriefly(value), textLimit);
 }
 
 function renderFooter(omitted: number, width: number): readonly string[] {
@@ -224,10 +223,9 @@ function tableToText({ rows, count }: Table): string {
 }
 
 function columnTexts({ name }: Column, rows: Table["rows"]): readonly string[] {
-  return [name, ...rows.map((row) => cellText(row, name))].map((text) => {
-    const line = text.replaceAll(/\s+/g, " ");
-    return line.length > plainLimits.text ? `${line.slice(0, plainLimits.text - 1)}…` : line;
-  });
+  return [name, ...rows.map((row) => cellText(row, name))].map((text) =>
+    truncateToFit(text.replaceAll(/\s+/g, " "), plainLimits.text),
+  );
 }
 
 function alignColumn(texts: readonly string[], isNumeric: boolean): readonly string[] {

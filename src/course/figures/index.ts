@@ -76,7 +76,7 @@ export type {
   Letter,
   PlayerCard,
   Fact,
-  Breach,
+  BrokenRule,
   Debug,
   Strike,
 } from "./playback/data.ts";

@@ -2,7 +2,7 @@ import type { GenericSchema } from "valibot";
 import type { Random } from "../../protocols/core/index.ts";
 import type { Trace } from "../../engine/sim/index.ts";
 import type { Milestone } from "../figures/space-time/view.ts";
-import type { Breach, Playback } from "../figures/playback/data.ts";
+import type { BrokenRule, Playback } from "../figures/playback/data.ts";
 import type { TestCase } from "../scenarios/learner-functions.ts";
 import type { Json } from "./plain-data.ts";
 import type { CallSources, Transcript } from "./transcript.ts";
@@ -278,7 +278,7 @@ export interface FailingRun {
   /** In a project, the calls, replies and faults of the run, in a few sentences. */
   readonly summary?: readonly string[];
   /** In a run of single-decree Paxos, the first rule that is broken, if the messages show one. */
-  readonly breach?: Breach;
+  readonly breach?: BrokenRule;
   /** The data for the player, which animates the run. Only a local check adds it, not the grader. @internal */
   readonly playback?: Playback;
 }

@@ -82,6 +82,6 @@ export {
   unsafeShare,
   harmfulCase,
 } from "./verdict.ts";
-export { breachLines } from "./breach-report.ts";
+export { brokenRuleLines } from "./broken-rule-report.ts";
 export { verdictHtml } from "./verdict-html.ts";
 export { oneLine } from "./sentences.ts";

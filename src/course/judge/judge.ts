@@ -43,7 +43,7 @@ export interface JudgeOptions {
   readonly maxTimeouts?: number;
   /** `first failure` stops at the first failed check, for callers that only need pass or fail. Default: `end`. */
   readonly until?: "first failure" | "end";
-  /** Skips shrinking and diagnosis, which change the feedback but not the score. */
+  /** Skips shrinking and the search for causes, which change the feedback but not the score. */
   readonly isScoreOnly?: boolean;
   /** Selects a different set of generated inputs from the one that students get, for longer searches. Default: 0. */
   readonly corpus?: number;

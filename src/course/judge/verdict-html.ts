@@ -1,7 +1,7 @@
 import { judgedStyle } from "../figures/verdict-style.ts";
 import { escapeXml as escapeHtml } from "../../text/index.ts";
 import { playbackHtml } from "../figures/playback/html.ts";
-import { breachHtml } from "./breach-report.ts";
+import { brokenRuleHtml } from "./broken-rule-report.ts";
 import {
   behavesLikeText,
   callsOf,
@@ -59,7 +59,7 @@ function caseHtml(result: CaseResult, isOpen: boolean, draw: DrawRun): string {
     `<summary class="case">${line} <span class="more">why?</span></summary>` +
     (followsFrom === undefined ? "" : `<p>${escapeHtml(sameMistakeText(followsFrom))}</p>`) +
     `<p>${escapeHtml(sentence)}</p>` +
-    breachHtml(run?.breach) +
+    brokenRuleHtml(run?.breach) +
     (followsFrom === undefined && why !== "" ? `<p class="why">Why it matters: ${escapeHtml(why)}</p>` : "") +
     callsHtml(callsTitle, callsOf(outcome)) +
     (run?.summary === undefined

@@ -1,5 +1,5 @@
 import { formatCount as count } from "../../text/index.ts";
-import { breachLines } from "./breach-report.ts";
+import { brokenRuleLines } from "./broken-rule-report.ts";
 import { isUnsafe, type FailingRun, type Finding } from "./exercise.ts";
 import type { MisbehaviourKind } from "./subject.ts";
 import { catalogued } from "./catalogue.ts";
@@ -244,7 +244,10 @@ const caseLine = (one: CaseResult): string => `${signOf(one)} ${one.name} (${poi
  *
  * @param width the minimum width of the numbers.
  */
-export function numberedSteps({ story, stepNumbers, breach }: FailingRun, width = 0): readonly string[] {
+export function numberedSteps(
+  { story, stepNumbers, breach: broken }: FailingRun,
+  width = 0,
+): readonly string[] {
   return story.flatMap((text, index) => {
     const step = stepNumbers?.[index] ?? index + 1;
     const omitted = step - (stepNumbers?.[index - 1] ?? index) - 1;
@@ -254,8 +257,8 @@ export function numberedSteps({ story, stepNumbers, breach }: FailingRun, width 
     return [
       ...(omitted > 0 ? [`${indent}… ${count(omitted, "step")} omitted …`] : []),
       number + first,
-      ...(step === breach?.step ? [`${indent}✗ This step breaks the ${breach.rule}.`] : []),
-      ...(step === breach?.earlierStep ? [`${indent}! Step ${breach.step} contradicts this one.`] : []),
+      ...(step === broken?.step ? [`${indent}✗ This step breaks the ${broken.rule}.`] : []),
+      ...(step === broken?.earlierStep ? [`${indent}! Step ${broken.step} contradicts this one.`] : []),
       ...others.map((line) => indent + line),
     ];
   });
@@ -273,7 +276,7 @@ function caseText(one: CaseResult, before: readonly CaseResult[]): readonly stri
     caseLine(one),
     ...(one.followsFrom === undefined ? [] : [`    ${sameMistakeText(one.followsFrom)}`]),
     `    ${complaint(one.outcome)}`,
-    ...breachLines(run?.breach).map((line) => `    ${line}`),
+    ...brokenRuleLines(run?.breach).map((line) => `    ${line}`),
     ...(one.followsFrom === undefined && one.why !== "" ? [`    Why it matters: ${one.why}`] : []),
     ...(calls.length === 0 ? [] : [`    ${callsTitle}`, ...calls]),
     ...(summary.length === 0 ? [] : [`    ${summaryTitle}`, ...summary.map((line) => `      · ${line}`)]),

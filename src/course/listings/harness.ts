@@ -74,17 +74,17 @@ function letteredLines({ Class, methods }: ClassSource, wanted: string) {
   const found = methods.flatMap(({ name, lines }) =>
     lines.flatMap((line) => (line.letter === undefined ? [] : { method: name, line })),
   );
-  const letters = found.map(({ line }) => line.letter!);
-  const repeated = letters.find((letter, index) => letters.indexOf(letter) !== index);
+  const labels = found.map(({ line }) => line.letter!);
+  const repeated = labels.find((letter, index) => labels.indexOf(letter) !== index);
   if (repeated !== undefined)
     throw new RangeError(
       `${Class.name} has two lines with the letter ${repeated}. Give one of them another.`,
     );
-  if (letters.includes(wanted)) return found;
+  if (labels.includes(wanted)) return found;
   const others =
-    letters.length === 0
+    labels.length === 0
       ? "Put one before a statement, as in `A: this.save();`."
-      : `It has ${formatList(letters)}.`;
+      : `It has ${formatList(labels)}.`;
   throw new RangeError(`${Class.name} has no line with the letter ${JSON.stringify(wanted)}. ${others}`);
 }
 

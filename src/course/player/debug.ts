@@ -16,6 +16,7 @@ import {
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import type {
+  BrokenRule,
   Debug,
   DetailLine,
   Letter,
@@ -46,7 +47,9 @@ export interface DebugRun<V extends ProtocolTypes> {
   /** Names `failingEvent` if it is only the place to start reading, as in a run that makes no progress. */
   readonly landmark?: string;
   /** Marks the step at which the player opens. `stepOf` gives the number of the step that contains an event of the trace. */
-  readonly mark?: (stepOf: (event: number) => number) => Pick<Debug, "cause"> & Pick<Playback, "breach">;
+  readonly mark?: (
+    stepOf: (event: number) => number,
+  ) => Pick<Debug, "cause"> & { readonly broken?: BrokenRule };
   /** A remark shown below the player. */
   readonly note?: string;
 }
@@ -115,7 +118,7 @@ class DebugBuilder<V extends ProtocolTypes> {
       while (steps.length < to) steps.push(this.#moves.length);
     }
     const stepOf = (event: number): number => steps[event] ?? this.#moves.length;
-    const { cause, breach } = mark?.(stepOf) ?? {};
+    const { cause, broken } = mark?.(stepOf) ?? {};
     return {
       title,
       lanes: trace.names,
@@ -133,7 +136,7 @@ class DebugBuilder<V extends ProtocolTypes> {
         ...(landmark !== undefined && { landmark }),
         ...(cause && { cause }),
       },
-      ...(breach && { breach }),
+      ...(broken && { breach: broken }),
       ...(note !== undefined && { note }),
     };
   }

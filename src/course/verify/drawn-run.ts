@@ -8,7 +8,7 @@ import {
 } from "../../protocols/core/index.ts";
 import type { Milestone } from "../figures/space-time/view.ts";
 import { playbackHtml } from "../figures/playback/html.ts";
-import type { Breach, Playback } from "../figures/playback/data.ts";
+import type { BrokenRule, Playback } from "../figures/playback/data.ts";
 import { counterexamplePlaybackOf } from "../player/player.ts";
 import type { Trace } from "../../engine/sim/index.ts";
 
@@ -27,7 +27,7 @@ export interface RunToDraw<V extends ProtocolTypes> {
   /** Precomputed data for the player. The process that judged the run supplies it, because it knows more than the trace does. */
   readonly playback?: Playback;
   /** @internal */
-  readonly breach?: Breach;
+  readonly breach?: BrokenRule;
   /** The line of the learner's code that created a message. */
   readonly lineOf?: (message: V["message"]) => number | null;
   readonly trace: Trace<V>;

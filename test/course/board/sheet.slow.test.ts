@@ -14,7 +14,7 @@ import {
   type BoardItem,
 } from "../../../src/course/board/index.ts";
 import { describeSheet } from "../../../src/course/figures/sheet/index.ts";
-import { describeFaults } from "../../../src/course/figures/sheet/words.ts";
+import { describeBrokenRules } from "../../../src/course/figures/sheet/words.ts";
 import { createRandom, type ProtocolTypes, type Script } from "../../../src/protocols/core/index.ts";
 import type { Run } from "./random-games.ts";
 import { buttonsFor, play, solutions } from "./solutions.ts";
@@ -31,7 +31,7 @@ describe.each([
   [5, "Andheri in 1:0: restarted after promising 1:1."],
   [6, "2:0: too few promises."],
   [7, "Bandra in 1:0: after voting in 1:1."],
-])("level %i", async (number, fault) => {
+])("level %i", async (number, brokenRule) => {
   const { model, ballots } = await levelNumbered(number).load();
   const sheetOf = (run: Run, view = viewOf(run)) => boardSheet(run, view.items, 0, { ballots });
   const offersOn = (run: Run) => [
@@ -49,7 +49,7 @@ describe.each([
       runOf(model),
     );
     expect(won.broken).not.toBeNull();
-    expect(describeFaults(sheetOf(won).sheet)).toBe(fault);
+    expect(describeBrokenRules(sheetOf(won).sheet)).toBe(brokenRule);
   });
 
   test("keeps its columns in random games, offers every event, and stamps two values exactly when it is won", () => {
@@ -107,5 +107,5 @@ test("a promise that was held back on the stage waits in its box", async () => {
 
 test("level 12 ends on a sheet that blames the Mayor's choice", async () => {
   const { run } = play((await levelNumbered(12).load()).model, solutions[12]!);
-  expect(describeFaults(boardSheet(run, [], 0).sheet)).toBe("round 2: ignored round 1.");
+  expect(describeBrokenRules(boardSheet(run, [], 0).sheet)).toBe("round 2: ignored round 1.");
 });

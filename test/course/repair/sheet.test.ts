@@ -9,7 +9,7 @@ import {
   type SheetSetting,
 } from "../../../src/course/board/index.ts";
 import { movesOf, type OpeningMove } from "../../../src/course/board/levels/puzzle.ts";
-import { describeFaults, footOf } from "../../../src/course/figures/sheet/words.ts";
+import { describeBrokenRules, footOf } from "../../../src/course/figures/sheet/words.ts";
 import {
   attackRule,
   defenceWith,
@@ -86,7 +86,7 @@ test("each attack's sheet has only the marks that the rules so far call for", ()
       boxesOf(sheet).some(({ state }) => state === "closed") && "hatching",
       boxesOf(sheet).some(({ promise }) => promise) && "bars",
       sheet.columns.some(({ label }) => label) && "numbers",
-      describeFaults(sheet),
+      describeBrokenRules(sheet),
     ].filter(Boolean);
   });
   expect(marks).toEqual([
@@ -104,9 +104,9 @@ test("however round 4 is won, its question shows a vote in #1 after an answer to
   );
   expect(wins.length).toBeGreaterThan(5);
   for (const run of wins)
-    expect(describeFaults(sheetOf({ ...run, model: drawnForRepair(run.model, tablesBefore(4)) }))).toMatch(
-      /in #1: after (?:answering|voting in) #2/,
-    );
+    expect(
+      describeBrokenRules(sheetOf({ ...run, model: drawnForRepair(run.model, tablesBefore(4)) })),
+    ).toMatch(/in #1: after (?:answering|voting in) #2/);
 });
 
 test("the last defence stops where Colaba's view rules out the drains", () => {

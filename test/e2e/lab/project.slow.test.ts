@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { bugs } from "../../course/judge/diagnosis/servers.ts";
+import { bugs } from "../../course/judge/broken-rule/servers.ts";
 import { fillEditor } from "../browser.ts";
 import { debugProject } from "../project-page.ts";
 import { describeLab } from "./suite.ts";

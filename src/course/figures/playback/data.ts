@@ -58,7 +58,7 @@ export interface Playback {
   /** Marks a run to debug, in which every move has `details`. */
   readonly debug?: Debug;
   /** The rule that a failing run breaks. The player opens at that step. @internal */
-  readonly breach?: Breach;
+  readonly breach?: BrokenRule;
   /** The code that the nodes run, if it is to be shown beside them. @internal */
   readonly listing?: Listing;
   /** The run without each lettered line of the listing. This run is one of them. @internal */
@@ -66,7 +66,7 @@ export interface Playback {
 }
 
 /** The first of the five rules of Paxos that a failing run breaks. Steps are counted from 1. */
-export interface Breach {
+export interface BrokenRule {
   /** Its name in lesson 02, such as `promise rule`. */
   readonly rule: string;
   readonly sentence: string;

@@ -7,7 +7,7 @@ import { legendOf } from "./legend.ts";
 import { sheetStyle } from "./marks.ts";
 import type { Sheet } from "./sheet.ts";
 import { drawTable, heightOf, type Scene } from "./table.ts";
-import { describeFaults } from "./words.ts";
+import { describeBrokenRules } from "./words.ts";
 
 export interface SheetLook extends Pick<Scene, "values"> {
   readonly title: string;
@@ -21,7 +21,7 @@ export function drawSheet(sheet: Sheet, { title, alt, width: maxWidth, values }:
   const heading = drawHeading({ title, subtitle: undefined, legend: legendOf(scene) }, width);
   const top = heading.bottom + 8;
   const caption = drawCaption(
-    [scene.isTight ? describeFaults(sheet) : undefined, noteOn(sheet.columns.length - shown.length)],
+    [scene.isTight ? describeBrokenRules(sheet) : undefined, noteOn(sheet.columns.length - shown.length)],
     top + heightOf(scene),
     width,
   );

@@ -1,6 +1,6 @@
 export { drawSheet } from "./draw.ts";
 export { voteSheet, type VoteSheetOptions } from "./figure.ts";
-export { hiddenVotes, lateVote, rashProposal, type Voter } from "./faults.ts";
+export { hiddenVotes, lateVote, rashProposal, type Voter } from "./broken-rules.ts";
 export {
   compareSheetBallots,
   historyOf,

@@ -1,5 +1,5 @@
 /** The sheet as an observer of all messages sees it, with a mark wherever a rule is broken. */
-import { closerOf, hiddenVotes, lateVote, rashProposal, votesOf, type Voter } from "./faults.ts";
+import { closerOf, hiddenVotes, lateVote, rashProposal, votesOf, type Voter } from "./broken-rules.ts";
 import type { Head, History } from "./history.ts";
 import { distinct, hasVote, votesIn, type Box, type Sheet, type Verdict } from "./sheet.ts";
 
@@ -7,7 +7,7 @@ export function observersSheet({ heads, rows, closes, isMeeting }: History): She
   const columns = heads.map((head, column) => {
     const { label, owner, proposed, isFast, status } = head;
     const boxes = rows.map((voter, row) => boxOf(voter, column, head.reports[row], closes));
-    const fault =
+    const broken =
       proposed.length > 1 ? ({ kind: "two values" } as const) : rashProposal({ heads, closes }, column);
     return {
       label,
@@ -17,7 +17,7 @@ export function observersSheet({ heads, rows, closes, isMeeting }: History): She
       boxes,
       verdict: isMeeting ? signatureOf(head, boxes, rows) : verdictOf(head, boxes, rows),
       ...(status && { status }),
-      ...(fault && { fault }),
+      ...(broken && { fault: broken }),
     };
   });
   return { rows: rows.map(({ name, status }) => ({ name, ...(status && { status }) })), columns, isMeeting };
@@ -32,17 +32,17 @@ function boxOf(
   const votes = distinct(votesOf(voter, column).map(({ value }) => value!));
   const promise = voter.deeds.find((deed) => deed.kind === "promise" && deed.column === column);
   const last = counted === undefined ? promise?.last : counted;
-  const fault =
+  const broken =
     votes.length > 1
       ? ({ kind: "two votes" } as const)
-      : (lateVote(voter, column, closes) ?? hiddenVotes(voter, column).at(-1))?.fault;
+      : (lateVote(voter, column, closes) ?? hiddenVotes(voter, column).at(-1))?.broken;
   return {
     votes,
     state: closerOf(voter, column, closes) === undefined ? "open" : "closed",
     ...(last !== undefined && {
       promise: { isCounted: counted !== undefined, reports: last?.column ?? null },
     }),
-    ...(fault && { fault }),
+    ...(broken && { fault: broken }),
   };
 }
 

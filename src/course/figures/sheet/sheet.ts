@@ -31,7 +31,8 @@ export interface Column {
   readonly isFast: boolean;
   readonly boxes: readonly Box[];
   readonly verdict: Verdict;
-  readonly fault?: ColumnFault;
+  /** The rule that the proposer has broken. */
+  readonly fault?: BrokenRuleInColumn;
   /**
    * A column may be reserved for a ballot that has not begun. A crash is noted here if the proposer has no row, and in a
    * proposer's view its own ballot is still asking.
@@ -42,7 +43,7 @@ export interface Column {
   readonly ring?: Ring;
 }
 
-export type ColumnFault =
+export type BrokenRuleInColumn =
   | { readonly kind: "two values" }
   /** By the proposer's own promises, that column may have chosen this other value, or any value if it is null. */
   | { readonly kind: "rash"; readonly column: number; readonly value: string | null };
@@ -53,7 +54,8 @@ export interface Box {
   readonly state: "open" | "closed" | "unknown";
   /** Whether the proposer had the promise when it proposed, and the column of the vote that it reported. */
   readonly promise?: { readonly isCounted: boolean; readonly reports: number | null };
-  readonly fault?: BoxFault;
+  /** The rule that the acceptor has broken. */
+  readonly fault?: BrokenRuleInBox;
   /** The message in flight that concerns this box. */
   readonly waiting?:
     | { readonly kind: "ask" | "promise" }
@@ -64,7 +66,7 @@ export interface Box {
   readonly ring?: Ring;
 }
 
-export type BoxFault =
+export type BrokenRuleInBox =
   | { readonly kind: "two votes" }
   /** The acceptor had already promised or voted in that column. */
   | {

@@ -16,7 +16,7 @@ import {
   type Frame,
 } from "./marks.ts";
 import type { Box, Column, Sheet } from "./sheet.ts";
-import { faultText, footOf, termsOf, titleOf } from "./words.ts";
+import { brokenRuleText, footOf, termsOf, titleOf } from "./words.ts";
 
 export interface Scene extends SheetLayout {
   readonly sheet: Sheet;
@@ -192,5 +192,7 @@ function drawContents(box: Box, { x, y, width, height }: Frame, { row, column, s
 /** A ring that tells the learner what to do matters more than a broken rule, whose words it would cover. */
 function drawOutline({ fault, ring }: Box | Column, frame: Frame, { isTight, sheet, width }: Scene): string {
   if (ring !== undefined) return outlined(ring.isWarning ? "ring mistake" : "ring", frame, ring.text, width);
-  return fault === undefined ? "" : outlined("breach", frame, isTight ? "" : faultText(fault, sheet), width);
+  return fault === undefined
+    ? ""
+    : outlined("broken-rule", frame, isTight ? "" : brokenRuleText(fault, sheet), width);
 }

@@ -3,7 +3,7 @@ import { formatCount } from "../../../text/index.ts";
 import { tableText } from "../mime.ts";
 import { layOutSheet } from "./layout.ts";
 import type { Box, Column, Sheet } from "./sheet.ts";
-import { faultText, footOf } from "./words.ts";
+import { brokenRuleText, footOf } from "./words.ts";
 
 /** The width in pixels of a picture that has room for five columns. */
 const width = 330;
@@ -11,7 +11,7 @@ const width = 330;
 export function sheetText(sheet: Sheet): readonly string[] {
   const columns = layOutSheet(sheet, width).shown.map((index) => sheet.columns[index]!);
   const marked = (words: string, { fault, ring }: Box | Column): string => {
-    const remark = ring?.text ?? (fault && faultText(fault, sheet));
+    const remark = ring?.text ?? (fault && brokenRuleText(fault, sheet));
     return remark === undefined ? words : `${words} ✗ ${remark}`;
   };
   const boxText = (box: Box): string =>

@@ -1,7 +1,7 @@
 /** The words on a sheet, and the sheet in sentences for readers who cannot see it. */
 import { groupedBy } from "../../../protocols/core/index.ts";
 import { formatCount, formatList } from "../../../text/index.ts";
-import type { Box, BoxFault, Column, ColumnFault, Sheet } from "./sheet.ts";
+import type { Box, BrokenRuleInBox, Column, BrokenRuleInColumn, Sheet } from "./sheet.ts";
 
 const terms = {
   paxos: {
@@ -27,25 +27,25 @@ export const termsOf = ({ isMeeting }: Sheet): typeof terms.paxos => terms[isMee
 export const titleOf = ({ label, owner }: Column, joint = " · "): string =>
   [label, owner].filter(Boolean).join(joint);
 
-export function faultText(fault: BoxFault | ColumnFault, sheet: Sheet): string {
-  if (fault.kind === "two votes") return "voted twice";
-  if (fault.kind === "two values") return "two values";
+export function brokenRuleText(broken: BrokenRuleInBox | BrokenRuleInColumn, sheet: Sheet): string {
+  if (broken.kind === "two votes") return "voted twice";
+  if (broken.kind === "two values") return "two values";
   const { promise, promising } = termsOf(sheet);
-  const label = sheet.columns[fault.column]!.label || "a vote";
-  if (fault.kind === "hidden") return `did not report ${label}`;
-  if (fault.kind === "rash") return fault.value === null ? `too few ${promise}s` : `ignored ${label}`;
-  return `${fault.hasRestarted ? "restarted " : ""}after ${fault.after === "vote" ? "voting in" : promising} ${label}`;
+  const label = sheet.columns[broken.column]!.label || "a vote";
+  if (broken.kind === "hidden") return `did not report ${label}`;
+  if (broken.kind === "rash") return broken.value === null ? `too few ${promise}s` : `ignored ${label}`;
+  return `${broken.hasRestarted ? "restarted " : ""}after ${broken.after === "vote" ? "voting in" : promising} ${label}`;
 }
 
 /** For a sheet that has no room for words beside its red marks. */
-export const describeFaults = (sheet: Sheet): string =>
+export const describeBrokenRules = (sheet: Sheet): string =>
   sheet.columns
     .flatMap(({ label, fault, boxes }) => [
-      ...(fault === undefined ? [] : [`${label}: ${faultText(fault, sheet)}.`]),
+      ...(fault === undefined ? [] : [`${label}: ${brokenRuleText(fault, sheet)}.`]),
       ...boxes.flatMap((box, row) =>
         box.fault === undefined
           ? []
-          : `${sheet.rows[row]!.name} in ${label}: ${faultText(box.fault, sheet)}.`,
+          : `${sheet.rows[row]!.name} in ${label}: ${brokenRuleText(box.fault, sheet)}.`,
       ),
     ])
     .join(" ");
@@ -148,5 +148,5 @@ export function describeBox(box: Box, sheet: Sheet): string {
 }
 
 const remarksOn = ({ fault, ring }: Box | Column, sheet: Sheet): string =>
-  (fault === undefined ? "" : ` (a rule is broken: ${faultText(fault, sheet)})`) +
+  (fault === undefined ? "" : ` (a rule is broken: ${brokenRuleText(fault, sheet)})`) +
   (ring === undefined ? "" : ` (${ring.text})`);

@@ -3,7 +3,7 @@ import {
   callsOf,
   callsTitle,
   complaint,
-  breachLines,
+  brokenRuleLines,
   numberedSteps,
   runOf,
   summaryTitle,
@@ -99,9 +99,15 @@ function explanationOf({ outcome, why, followsFrom }: CaseResult): string {
   const same = followsFrom === undefined ? [] : [sameMistakeText(followsFrom), ""];
   const reason = why === "" ? [] : ["", `Why it matters: ${why}`];
   const calls = callsOf(outcome).length === 0 ? [] : ["", callsTitle, "", ...callsOf(outcome)];
-  return [...same, message, ...breachLines(run?.breach), ...reason, ...calls, ...summary, ...narration].join(
-    "\n",
-  );
+  return [
+    ...same,
+    message,
+    ...brokenRuleLines(run?.breach),
+    ...reason,
+    ...calls,
+    ...summary,
+    ...narration,
+  ].join("\n");
 }
 
 /** The tests of one submission. With several exercises, each name begins with its exercise. */

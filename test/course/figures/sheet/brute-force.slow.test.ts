@@ -9,7 +9,7 @@ import {
 } from "../../../../src/course/scenarios/paxos/roles.ts";
 import { formatBallot, milliseconds, nodes, type Ballot } from "../../../../src/protocols/core/index.ts";
 import { acceptorRole } from "../../../../src/protocols/single-decree/index.ts";
-import { faultsIn, randomRun, sheetOf, values } from "./runs.ts";
+import { brokenRulesIn, randomRun, sheetOf, values } from "./runs.ts";
 
 type PaxosRun = ReturnType<typeof randomRun>;
 
@@ -39,7 +39,7 @@ test("an observer's column can still win exactly if the real acceptors would giv
     const count = sizeFor(seed);
     const run = randomRun(seed, count);
     const sheet = sheetOf(run.trace);
-    expect(faultsIn(sheet), `seed ${seed}`).toEqual([]);
+    expect(brokenRulesIn(sheet), `seed ${seed}`).toEqual([]);
     for (const { label, verdict } of sheet.columns) {
       const wouldAccept = (node: number, value: string) =>
         acceptorRole<string>()
@@ -162,7 +162,7 @@ test("after a collision, the coordinator rules a value out exactly if no votes o
       untilTime: milliseconds(600),
     });
     const sheet = sheetOf(trace);
-    expect(faultsIn(sheet), `seed ${seed}`).toEqual([]);
+    expect(brokenRulesIn(sheet), `seed ${seed}`).toEqual([]);
     expect(sheet.columns[0]!.verdict.kind === "chosen", `seed ${seed}`).toBe(
       Object.values(summary.votes).some((votes) => votes >= 4),
     );
@@ -197,5 +197,5 @@ test.each([
     });
   expect(unsafe).not.toEqual([]);
   for (const { seed, run } of unsafe)
-    expect(faultsIn(sheetOf(run.trace)).join(), `seed ${seed}`).toMatch(mark);
+    expect(brokenRulesIn(sheetOf(run.trace)).join(), `seed ${seed}`).toMatch(mark);
 });

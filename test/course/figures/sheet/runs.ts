@@ -46,5 +46,5 @@ export function sheetOf(trace: Trace, column?: number): Sheet {
   return column === undefined ? observersSheet(history) : proposersSheet(history, column);
 }
 
-export const faultsIn = ({ columns }: Sheet) =>
+export const brokenRulesIn = ({ columns }: Sheet) =>
   columns.flatMap((column) => [column, ...column.boxes]).flatMap(({ fault }) => fault?.kind ?? []);

@@ -5,7 +5,7 @@ import { type AcceptorRole, type SeparateRoles } from "../../../../protocols/sin
 import type { Run } from "../../exercise.ts";
 import { allOf, generated, ifSuspect } from "../../generated.ts";
 import { ballotText, proposalText } from "../../labels.ts";
-import { paxosCheck } from "../../diagnosis/paxos-check.ts";
+import { paxosCheck } from "../../broken-rule/paxos-check.ts";
 import { Trial } from "../../trial.ts";
 import { crashPoint, labels, Node, type Labels } from "./histories.ts";
 import type { Proposal } from "./monitor.ts";

@@ -1,7 +1,7 @@
 import { nodes } from "../../../../protocols/core/index.ts";
 import type { LearnerRole, SeparateRoles } from "../../../../protocols/single-decree/index.ts";
 import { exerciseWithPort, type Run } from "../../exercise.ts";
-import { paxosCheck } from "../../diagnosis/paxos-check.ts";
+import { paxosCheck } from "../../broken-rule/paxos-check.ts";
 import { learnerState } from "../../shapes.ts";
 import { withPlayableRun } from "../../playable.ts";
 import { paxosModel } from "../../run-names.ts";

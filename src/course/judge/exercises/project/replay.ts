@@ -3,7 +3,7 @@ import type { Trace } from "../../../../engine/sim/index.ts";
 import { nodes, sizeOf } from "../../../../protocols/core/index.ts";
 import { debugPlaybackOf } from "../../../player/index.ts";
 import { paxosServer, replay, type Failure, type Project, type Schedule } from "../../../projects/index.ts";
-import { diagnose, type Diagnosis } from "../../diagnosis/index.ts";
+import { firstBrokenRule, type BrokenRuleWithTopic } from "../../broken-rule/index.ts";
 import type { Finding, Judging } from "../../exercise.ts";
 import type { Json } from "../../plain-data.ts";
 import { oneLine } from "../../sentences.ts";
@@ -41,7 +41,7 @@ export function replayRemotely(
 }
 
 /** The hints of `paxos-server` for a wrong result. Those of its stages are mostly about progress. */
-const paxosHints: Readonly<Record<Diagnosis["topic"] | "unknown", number>> = {
+const paxosHints: Readonly<Record<BrokenRuleWithTopic["topic"] | "unknown", number>> = {
   counting: 2,
   "learning rule": 2,
   "stable storage": 4,
@@ -77,10 +77,10 @@ function recordedRun(
       inspected: nodes(schedule.servers),
       ...(landmark && { failingEvent: landmark.event, landmark: landmark.name }),
       mark(stepOf) {
-        const diagnosis = isPaxos ? diagnose(trace, nodes(schedule.servers), stepOf) : null;
-        if (diagnosis === null) return kind === "safety" ? { cause: lastReply(trace, stepOf) } : {};
-        hint = paxosHints[diagnosis.topic];
-        return { breach: diagnosis.breach };
+        const found = isPaxos ? firstBrokenRule(trace, nodes(schedule.servers), stepOf) : null;
+        if (found === null) return kind === "safety" ? { cause: lastReply(trace, stepOf) } : {};
+        hint = paxosHints[found.topic];
+        return { broken: found.broken };
       },
     }),
   );

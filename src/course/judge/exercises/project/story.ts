@@ -2,7 +2,7 @@
 import { stepLimits } from "../../../../engine/check/index.ts";
 import { capitalise, formatCount, formatList, truncate } from "../../../../text/index.ts";
 import type { Move, Playback } from "../../../player/index.ts";
-import { stepsIn } from "../../breach-report.ts";
+import { stepsIn } from "../../broken-rule-report.ts";
 import type { FailingRun } from "../../exercise.ts";
 import { oneLine } from "../../sentences.ts";
 import { excerptOf } from "./excerpt.ts";
@@ -34,7 +34,7 @@ export function withClientWording(playback: Playback): Playback {
  * @param suspectCalls the positions, among all calls of the run, of those that the failure is about.
  */
 export function storyOf(
-  { situations, lanes, debug, breach }: Playback,
+  { situations, lanes, debug, breach: broken }: Playback,
   summary: readonly string[],
   suspectCalls: readonly number[],
 ): Pick<FailingRun, "story" | "stepNumbers" | "summary"> {
@@ -48,7 +48,7 @@ export function storyOf(
   if (moves.length <= shortRun) return { story: moves.map(textOf), summary: safeSummary };
   const suspects = isStalled
     ? [failingStep - 1, ...inspected.flatMap((lane) => Object.values(lastSteps(moves, lane)))]
-    : [...stepsIn(breach).map((step) => step - 1), ...suspectCalls.map((call) => endOfCall(moves, call))];
+    : [...stepsIn(broken).map((step) => step - 1), ...suspectCalls.map((call) => endOfCall(moves, call))];
   const shown = excerptOf(
     moves,
     suspects.filter((step) => step >= 0),

@@ -5,7 +5,7 @@ import type {
   ProposerTransition,
   SeparateRoles,
 } from "../../../../protocols/single-decree/index.ts";
-import { paxosCheck } from "../../diagnosis/paxos-check.ts";
+import { paxosCheck } from "../../broken-rule/paxos-check.ts";
 import type { Run } from "../../exercise.ts";
 import { paxosModel } from "../../run-names.ts";
 import type { ProposerCalls, Situation } from "./port.ts";

@@ -3,9 +3,9 @@ import { type Move, type Playback, drawSteps } from "../../../../course/figures/
 import { useWidth } from "../ui/use-width.ts";
 import type { Position } from "./position.ts";
 
-function failingMoment({ debug, breach }: Playback, moves: readonly Move[]) {
-  if (breach)
-    return { step: breach.step - 1, lane: moves[breach.step - 1]?.lane ?? null, label: breach.rule };
+function failingMoment({ debug, breach: broken }: Playback, moves: readonly Move[]) {
+  if (broken)
+    return { step: broken.step - 1, lane: moves[broken.step - 1]?.lane ?? null, label: broken.rule };
   if (!debug) return undefined;
   const { failingStep, landmark, cause } = debug;
   const step = (cause?.step ?? failingStep) - 1;

@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import type { Move, Playback } from "../../../../course/figures/index.ts";
 import { opensOnDiagram } from "../../../../course/figures/stage/index.ts";
 import { useListeners } from "../ui/hooks.ts";
-import { BreachSteps, BreachView } from "./breach.tsx";
+import { BrokenRuleSteps, BrokenRuleView } from "./broken-rule.tsx";
 import { BackToFirstRun, Bar, FullScreenButton, GameButtons, useKeyboard } from "./controls.tsx";
 import { Diagram } from "./diagram.tsx";
 import { Inspector, Jumps } from "./inspector.tsx";
@@ -38,7 +38,7 @@ export function Player(props: PlayerProps) {
   const move = moves[step - 1] ?? null;
   useEffect(() => onStep?.(move, step), [move, step]);
   useLayoutEffect(() => (playsFrom === undefined ? undefined : position.play(playsFrom, playsFrom)), []);
-  const { debug, listing, breach } = playback;
+  const { debug, listing, breach: broken } = playback;
   const [wantsDiagram, setWantsDiagram] = useState<boolean | null>(null);
   // Paper cannot be stepped through, so it gets a whole run as a diagram.
   useListeners(
@@ -61,7 +61,7 @@ export function Player(props: PlayerProps) {
           <p class="stake">{whole.goal ?? playback.title}</p>
         </header>
       )}
-      {breach && <BreachView {...breach} />}
+      {broken && <BrokenRuleView {...broken} />}
       {isDiagram && <Diagram {...position} />}
       {listing && hasRun && <ListingView {...position} listing={listing} />}
       {!debug && !listing && <RunStage {...position} hasOnlyCards={isDiagram} />}
@@ -71,7 +71,7 @@ export function Player(props: PlayerProps) {
         </Bar>
       )}
       <div class="turn" ref={text} tabIndex={-1} hidden={!hasRun}>
-        {breach && <BreachSteps {...position} breach={breach} />}
+        {broken && <BrokenRuleSteps {...position} broken={broken} />}
         {debug && <Jumps {...position} debug={debug} />}
         <Narration {...position} />
         <Prompt {...position} />

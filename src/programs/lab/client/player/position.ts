@@ -85,10 +85,10 @@ export function usePosition(whole: Playback, memory: GameMemory | undefined) {
 
 /** A failing run opens at its violation, unless the learner is to play it or to find the mistake. */
 function openingStep(
-  { debug, breach, isCounterexample, isRiddle }: Playback,
+  { debug, breach: broken, isCounterexample, isRiddle }: Playback,
   { moves, end }: ReturnType<typeof walkThrough>,
 ): number {
-  if (breach) return breach.step;
+  if (broken) return broken.step;
   if (debug) return debug.cause?.step ?? debug.failingStep;
   return isCounterexample || (end.ending?.verdict === "broken" && !isRiddle) ? moves.length : 0;
 }

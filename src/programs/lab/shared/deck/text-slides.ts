@@ -13,7 +13,7 @@ import {
   type Block,
 } from "./prose.ts";
 
-type Wish = ProseCell["slideType"];
+type SlideType = ProseCell["slideType"];
 
 /** @returns the task, if `endsWithTask` and the last paragraph therefore belongs on the slide of the stub that follows. */
 export function addText(
@@ -46,18 +46,18 @@ function withFoldsMarked(blocks: readonly Block[]): readonly Block[] {
 const fenced = (code: string): string => `\`\`\`\`ts\n${code}\n\`\`\`\``;
 
 /** @param passage a heading and the blocks up to the next, or the blocks before a cell's first heading. */
-function addPassage(draft: Draft, passage: readonly Block[], wish: Wish): void {
+function addPassage(draft: Draft, passage: readonly Block[], slideType: SlideType): void {
   const heading = passage[0]!.type === "heading" ? passage[0]! : null;
   let blocks = passage.slice(heading ? 1 : 0);
-  if (heading) draft.beginHeading(heading, wish === "skip" || wish === "notes");
-  if (wish === "skip") return;
+  if (heading) draft.beginHeading(heading, slideType === "skip" || slideType === "notes");
+  if (slideType === "skip") return;
   if (heading?.level === 1) {
     const question = /^\*\*([^*]+)\*\*$/.exec(blocks[0]?.text ?? "")?.[1] ?? null;
     draft.add({ kind: "title", question });
     blocks = blocks.slice(question === null ? 0 : 1);
   }
-  if (wish === "notes") return blocks.forEach(({ text }) => draft.note(text));
-  const isWhole = wish !== undefined || draft.title === "Recap" || draft.isLeftOut;
+  if (slideType === "notes") return blocks.forEach(({ text }) => draft.note(text));
+  const isWhole = slideType !== undefined || draft.title === "Recap" || draft.isLeftOut;
   const pointsIn = (sentences: readonly string[]): readonly string[] => {
     if (isWhole) return pointsOf(sentences);
     const keys = keySentences(sentences);

@@ -1,8 +1,8 @@
 /** Where an acceptor's messages break the promise rule or the accept rule. */
 import { hiddenVotes, lateVote, type Deed, type Voter } from "../../figures/sheet/index.ts";
-import type { Evidence, ReadRun } from "./reading.ts";
+import type { BrokenRuleInTrace, ReadRun } from "./reading.ts";
 
-export const acceptorBreaches = (run: ReadRun): readonly Evidence[] =>
+export const rulesBrokenByAcceptors = (run: ReadRun): readonly BrokenRuleInTrace[] =>
   run.rows.flatMap((voter) => [
     ...[...run.heads.keys()].flatMap((column) => [
       ...brokenPromise(run, voter, column),
@@ -12,7 +12,7 @@ export const acceptorBreaches = (run: ReadRun): readonly Evidence[] =>
   ]);
 
 /** A vote in a closed box, or the promise for a lower ballot that has reopened it. */
-function brokenPromise(run: ReadRun, voter: Voter, column: number): readonly Evidence[] {
+function brokenPromise(run: ReadRun, voter: Voter, column: number): readonly BrokenRuleInTrace[] {
   const late = lateVote(voter, column, "left");
   if (late === undefined) return [];
   const vote = late.deed;
@@ -38,7 +38,7 @@ function brokenPromise(run: ReadRun, voter: Voter, column: number): readonly Evi
   ];
 }
 
-const hidingPromise = (run: ReadRun, deed: Deed, earlier: Deed): Evidence => ({
+const hidingPromise = (run: ReadRun, deed: Deed, earlier: Deed): BrokenRuleInTrace => ({
   rule: "promise rule",
   deed,
   earlier,
@@ -48,7 +48,7 @@ const hidingPromise = (run: ReadRun, deed: Deed, earlier: Deed): Evidence => ({
 });
 
 /** A vote, or the report of one, for a proposal that nobody has made. */
-function inventedVote(run: ReadRun, deed: Deed): readonly Evidence[] {
+function inventedVote(run: ReadRun, deed: Deed): readonly BrokenRuleInTrace[] {
   const claim = deed.kind === "vote" ? deed : deed.last;
   if (claim === null || run.isUnseen(deed.node, "ask", claim.column)) return [];
   const past = run.deeds.filter(({ at }) => at < deed.at);

@@ -1,17 +1,17 @@
-import type { Breach } from "../../../../course/figures/index.ts";
+import type { BrokenRule } from "../../../../course/figures/index.ts";
 import { FittedSheet } from "./fitted-sheet.tsx";
 import type { Position } from "./position.ts";
 
 /** The rule that a failing run breaks, with the votes at its end. */
-export const BreachView = ({ sentence, votes }: Breach) => (
-  <div class="breach-view">
+export const BrokenRuleView = ({ sentence, votes }: BrokenRule) => (
+  <div class="broken-rule-view">
     <p class="evidence">{sentence}</p>
     {votes && <FittedSheet {...votes} last={votes.sheet} />}
   </div>
 );
 
 /** Jumps between the step that breaks a rule and the one that it contradicts. */
-export function BreachSteps({ breach, step, go }: Position & { readonly breach: Breach }) {
+export function BrokenRuleSteps({ broken, step, go }: Position & { readonly broken: BrokenRule }) {
   const jump = (to: number, words: string) => (
     <button type="button" aria-disabled={to === step} onClick={() => go(to)}>
       Go to step {to}, {words}
@@ -19,8 +19,8 @@ export function BreachSteps({ breach, step, go }: Position & { readonly breach: 
   );
   return (
     <p class="choices after">
-      {jump(breach.step, "which breaks the rule")}
-      {breach.earlierStep !== undefined && jump(breach.earlierStep, "which it contradicts")}
+      {jump(broken.step, "which breaks the rule")}
+      {broken.earlierStep !== undefined && jump(broken.earlierStep, "which it contradicts")}
     </p>
   );
 }

@@ -1,10 +1,10 @@
 /** Where a node takes a value for chosen that is not. */
 import { formatCount, formatList } from "../../../text/index.ts";
 import { distinct, type Deed } from "../../figures/sheet/index.ts";
-import type { Evidence, ReadRun } from "./reading.ts";
+import type { BrokenRuleInTrace, ReadRun } from "./reading.ts";
 
-export const learnerBreaches = (run: ReadRun): readonly Evidence[] =>
-  run.decisions.flatMap((deed): readonly Evidence[] => {
+export const rulesBrokenByLearners = (run: ReadRun): readonly BrokenRuleInTrace[] =>
+  run.decisions.flatMap((deed): readonly BrokenRuleInTrace[] => {
     const { node, value, at, verb } = deed;
     const isVote = ({ kind, node: voter, column }: Deed): boolean =>
       kind === "vote" || (kind === "propose" && run.isUnseen(voter, kind, column));

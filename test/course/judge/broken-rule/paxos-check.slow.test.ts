@@ -32,10 +32,10 @@ test.each([
   "a failing run of the %s with %s replaced by %s breaks the %s",
   async (slug, old, replacement, rule, step) => {
     const { cases } = await judgedWith(slug, old, replacement);
-    const { breach, story } = cases.flatMap(({ outcome }) => runOf(outcome) ?? [])[0]!;
+    const { breach: broken, story } = cases.flatMap(({ outcome }) => runOf(outcome) ?? [])[0]!;
 
-    expect(breach!.rule).toBe(rule);
-    expect(story[breach!.step - 1]).toMatch(step);
+    expect(broken!.rule).toBe(rule);
+    expect(story[broken!.step - 1]).toMatch(step);
   },
 );
 

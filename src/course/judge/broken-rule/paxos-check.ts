@@ -4,7 +4,7 @@ import { nodes } from "../../../protocols/core/index.ts";
 import { singleDecreePhrases, type SingleDecree } from "../../../protocols/single-decree/index.ts";
 import type { Finding } from "../exercise.ts";
 import { modelCheck } from "../model-check.ts";
-import { diagnose } from "./index.ts";
+import { firstBrokenRule } from "./index.ts";
 
 /**
  * Model-checks Paxos with one of the solution's roles, and names the rule that a counterexample breaks.
@@ -18,6 +18,6 @@ export function paxosCheck(model: Model<SingleDecree<string>>, acceptors: number
   const steps = tell(run.trace);
   const stepOf = (event: number): number =>
     steps.findIndex(({ from, to }) => from <= event && event < to) + 1;
-  const { breach } = diagnose(run.trace, nodes(acceptors), stepOf) ?? {};
-  return { ...finding, counterexample: { ...run, ...(breach && { breach }) } };
+  const { broken } = firstBrokenRule(run.trace, nodes(acceptors), stepOf) ?? {};
+  return { ...finding, counterexample: { ...run, ...(broken && { breach: broken }) } };
 }

@@ -7,15 +7,15 @@
  */
 import type { Trace } from "../../../engine/sim/index.ts";
 import type { NodeId } from "../../../protocols/core/index.ts";
-import type { Breach } from "../../figures/playback/data.ts";
+import type { BrokenRule } from "../../figures/playback/data.ts";
 import { observersSheet, withBox, withColumn, type Sheet } from "../../figures/sheet/index.ts";
-import { acceptorBreaches } from "./acceptor-rules.ts";
-import { learnerBreaches } from "./learning-rule.ts";
-import { proposerBreaches } from "./proposer-rules.ts";
-import { readRun, type Evidence, type PaxosRule, type ReadRun } from "./reading.ts";
+import { rulesBrokenByAcceptors } from "./acceptor-rules.ts";
+import { rulesBrokenByLearners } from "./learning-rule.ts";
+import { rulesBrokenByProposers } from "./proposer-rules.ts";
+import { readRun, type BrokenRuleInTrace, type PaxosRule, type ReadRun } from "./reading.ts";
 
-export interface Diagnosis {
-  readonly breach: Breach;
+export interface BrokenRuleWithTopic {
+  readonly broken: BrokenRule;
   /** What a hint should be about. */
   readonly topic: PaxosRule | "counting" | "stable storage";
 }
@@ -26,16 +26,18 @@ export interface Diagnosis {
  * @param acceptors any majority of them is a quorum.
  * @param stepOf the number of the step that contains the event at this position of the trace.
  */
-export function diagnose(
+export function firstBrokenRule(
   trace: Trace,
   acceptors: readonly NodeId[],
   stepOf: (event: number) => number,
-): Diagnosis | null {
+): BrokenRuleWithTopic | null {
   const run = readRun(trace, acceptors);
   if (run === null) return null;
-  const [first] = [...acceptorBreaches(run), ...proposerBreaches(run), ...learnerBreaches(run)].sort(
-    (a, b) => a.deed.at - b.deed.at,
-  );
+  const [first] = [
+    ...rulesBrokenByAcceptors(run),
+    ...rulesBrokenByProposers(run),
+    ...rulesBrokenByLearners(run),
+  ].sort((a, b) => a.deed.at - b.deed.at);
   if (first === undefined) return null;
   const { rule, deed, earlier, lacksQuorum, tell } = first;
   const [step, earlierStep] = [stepOf(deed.at), earlier && stepOf(earlier.at)];
@@ -51,7 +53,7 @@ export function diagnose(
       ? ` Nothing was written to disk in step ${earlierStep} before its message left.`
       : "");
   return {
-    breach: {
+    broken: {
       rule,
       sentence,
       step,
@@ -71,8 +73,8 @@ const isComplete = (run: ReadRun): boolean =>
     ({ node, kind, column }) => (kind === "ask" || kind === "propose") && run.isUnseen(node, kind, column),
   );
 
-/** The breach gets a ring, unless the sheet has a red mark of its own in that place. */
-function markedSheet(run: ReadRun, { rule, deed }: Evidence): Sheet {
+/** The broken rule gets a ring, unless the sheet has a red mark of its own in that place. */
+function markedSheet(run: ReadRun, { rule, deed }: BrokenRuleInTrace): Sheet {
   const sheet = observersSheet(run);
   if (!("column" in deed)) return sheet;
   const ring = { text: rule, isWarning: true };

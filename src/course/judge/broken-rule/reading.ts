@@ -18,7 +18,8 @@ export type PaxosRule = `${"unique-ballot" | "promise" | "value-selection" | "ac
 /** Something that a node did, and its position in the trace. */
 type Act = Pick<Deed, "node" | "at">;
 
-export interface Evidence {
+/** A broken rule in terms of events, before they are numbered as steps. */
+export interface BrokenRuleInTrace {
   readonly rule: PaxosRule;
   readonly deed: Deed | Decision;
   /** What the deed contradicts. */

@@ -1,20 +1,20 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { breachHtml, breachLines } from "../../../../src/course/judge/breach-report.ts";
-import { diagnose } from "../../../../src/course/judge/diagnosis/index.ts";
+import { brokenRuleHtml, brokenRuleLines } from "../../../../src/course/judge/broken-rule-report.ts";
+import { firstBrokenRule } from "../../../../src/course/judge/broken-rule/index.ts";
 import type { TraceEvent } from "../../../../src/engine/sim/index.ts";
 
 type Sent = readonly [from: number, to: number, message: object];
 
 /** Three servers and a client. Each message is sent in one step and delivered in the next. */
-function breachIn(...messages: readonly Sent[]) {
+function brokenRuleIn(...messages: readonly Sent[]) {
   const events = messages.flatMap(([from, to, message], id): TraceEvent[] => [
     { kind: "timer", at: 0, node: from, timer: "next" },
     { kind: "send", at: 0, node: from, id, to, message },
     { kind: "deliver", at: 0, node: to, id, from, message },
   ]);
   const trace = { protocol: "Paxos", seed: 1, names: ["A", "B", "C", "the client"], events };
-  return diagnose(trace, [0, 1, 2], (event) => Math.floor(event / 3) + 1)?.breach;
+  return firstBrokenRule(trace, [0, 1, 2], (event) => Math.floor(event / 3) + 1)?.broken;
 }
 
 /** Eight messages, with which A and B choose the value at this ballot of A's. Their promises report nothing. */
@@ -31,7 +31,7 @@ const choosing = (ballot: number, value: string): Sent[] =>
   );
 
 test("the first broken rule is named, with the step that it contradicts", () => {
-  expect(breachIn(...choosing(1, "x"), ...choosing(2, "y"))).toMatchObject({
+  expect(brokenRuleIn(...choosing(1, "x"), ...choosing(2, "y"))).toMatchObject({
     sentence:
       'The promise rule is broken in step 11: A promises ballot 2 and reports no vote, although it voted for "x" at 1 in step 7.',
     step: 11,
@@ -41,7 +41,7 @@ test("the first broken rule is named, with the step that it contradicts", () => 
 
 test("a promise for a lower ballot is passed over if no vote follows it", () => {
   expect(
-    breachIn(...choosing(2, "x"), [1, 2, { kind: "promise", ballot: 1, accepted: null }]),
+    brokenRuleIn(...choosing(2, "x"), [1, 2, { kind: "promise", ballot: 1, accepted: null }]),
   ).toBeUndefined();
 });
 
@@ -49,15 +49,15 @@ test("a vote that a promise has already reported may be announced late", () => {
   const [vote, run] = [choosing(1, "x").at(-1)!, choosing(1, "x").slice(0, -1)];
   const promise = (accepted: object | null): Sent => [1, 2, { kind: "promise", ballot: 2, accepted }];
 
-  expect(breachIn(...run, promise({ ballot: 1, value: "x" }), vote)).toBeUndefined();
-  expect(breachIn(...run, promise(null), vote)?.rule).toBe("accept rule");
+  expect(brokenRuleIn(...run, promise({ ballot: 1, value: "x" }), vote)).toBeUndefined();
+  expect(brokenRuleIn(...run, promise(null), vote)?.rule).toBe("accept rule");
 });
 
 test("a reply counts as a decision only if it goes to a client", () => {
   const reply = { kind: "reply", result: "y" };
 
-  expect(breachIn(...choosing(1, "x"), [0, 1, reply])).toBeUndefined();
-  expect(breachIn(...choosing(1, "x"), [0, 3, reply])?.rule).toBe("learning rule");
+  expect(brokenRuleIn(...choosing(1, "x"), [0, 1, reply])).toBeUndefined();
+  expect(brokenRuleIn(...choosing(1, "x"), [0, 3, reply])?.rule).toBe("learning rule");
 });
 
 test.each([
@@ -66,10 +66,10 @@ test.each([
   ["an infinite ballot", { kind: "prepare", ballot: { round: -Infinity, node: 0 } }],
   ["a proposal below every prepare, as in a fast ballot", { kind: "accept", ballot: 0, value: "z" }],
 ])("nobody is accused in a run that has %s", (_, message) => {
-  expect(breachIn(...choosing(1, "x"), ...choosing(2, "y"), [2, 0, message])).toBeUndefined();
+  expect(brokenRuleIn(...choosing(1, "x"), ...choosing(2, "y"), [2, 0, message])).toBeUndefined();
 });
 
-test("whatever the servers send, a breach can be printed and drawn", () => {
+test("whatever the servers send, a broken rule can be printed and drawn", () => {
   const ballot = fc.oneof(fc.nat(4), fc.record({ round: fc.nat(3), node: fc.nat(2) }));
   const value = fc.constantFrom("x", "y", "", "<b>\u001B", null);
   const message = fc.oneof(
@@ -83,11 +83,11 @@ test("whatever the servers send, a breach can be printed and drawn", () => {
     numRuns: 300,
   });
 
-  const breaches = runs.flatMap((run) => breachIn(...choosing(0, "x"), ...run) ?? []);
+  const found = runs.flatMap((run) => brokenRuleIn(...choosing(0, "x"), ...run) ?? []);
 
-  expect(breaches.length).toBeGreaterThan(100);
-  for (const breach of breaches) {
-    expect(breachLines(breach).join(" ")).not.toMatch(/undefined|\p{Cc}/u);
-    expect(breachHtml(breach)).not.toContain("<b>");
+  expect(found.length).toBeGreaterThan(100);
+  for (const broken of found) {
+    expect(brokenRuleLines(broken).join(" ")).not.toMatch(/undefined|\p{Cc}/u);
+    expect(brokenRuleHtml(broken)).not.toContain("<b>");
   }
 });

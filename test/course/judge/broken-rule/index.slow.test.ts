@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { diagnose } from "../../../../src/course/judge/diagnosis/index.ts";
+import { firstBrokenRule } from "../../../../src/course/judge/broken-rule/index.ts";
 import {
   loadExercise,
   runOf,
@@ -35,12 +35,12 @@ function randomRuns(server: Server, count: number) {
   return nodes(count).map((index) => {
     const schedule = schedules.next().value;
     const { trace, problem } = recordSchedule(systemFor(schedule), schedule);
-    const { breach } = diagnose(trace, nodes(schedule.servers), (event) => event) ?? {};
+    const { broken } = firstBrokenRule(trace, nodes(schedule.servers), (event) => event) ?? {};
     return {
       index,
       trace,
       servers: schedule.servers,
-      breach,
+      broken,
       isUnsafe: problem?.kind === "not linearizable",
     };
   });
@@ -55,20 +55,20 @@ test.each([
   ["a server that sends itself no message", answeringItself(".*")],
   ["a server that sends itself only requests", answeringItself("promise|accepted")],
 ])("no step of a correct server is accused: %s", (_, text) => {
-  const accused = randomRuns(serverIn(text), 120).filter(({ breach }) => breach !== undefined);
-  expect(accused.map(({ index, breach }) => `run ${index}: ${breach!.sentence}`)).toEqual([]);
+  const accused = randomRuns(serverIn(text), 120).filter(({ broken }) => broken !== undefined);
+  expect(accused.map(({ index, broken }) => `run ${index}: ${broken!.sentence}`)).toEqual([]);
 });
 
 test.each(bugs)(
   "in random runs of a server that $name, every accusation is true and every violation gets one",
   ({ server }) => {
     const runs = randomRuns(server, 120);
-    for (const { index, trace, servers, breach, isUnsafe } of runs) {
-      if (isUnsafe) expect(breach, `run ${index}`).toBeDefined();
-      if (breach)
-        expect(brokenRules(trace, servers), `run ${index}`).toContain(`${breach.rule} at ${breach.step}`);
+    for (const { index, trace, servers, broken, isUnsafe } of runs) {
+      if (isUnsafe) expect(broken, `run ${index}`).toBeDefined();
+      if (broken)
+        expect(brokenRules(trace, servers), `run ${index}`).toContain(`${broken.rule} at ${broken.step}`);
     }
-    expect(runs.some(({ breach }) => breach)).toBe(true);
+    expect(runs.some(({ broken }) => broken)).toBe(true);
   },
 );
 
@@ -81,14 +81,14 @@ describe("the report on a project", { timeout: 120_000 }, () => {
     async ({ text, says, hint }) => {
       const exercise = await loadExercise("paxos-server");
       const verdict = await judgedText(exercise, text, ownCheck);
-      const { breach, playback } = runOf(failure(verdict).outcome)!;
+      const { breach: broken, playback } = runOf(failure(verdict).outcome)!;
 
-      expect(breach!.sentence).toMatch(says);
+      expect(broken!.sentence).toMatch(says);
       expect(failure(verdict).hint).toBe(hint);
-      const { lane } = playback!.situations[breach!.step - 1]!.moves[0]!;
-      expect(breach!.sentence).toContain(`: server ${lane} `);
+      const { lane } = playback!.situations[broken!.step - 1]!.moves[0]!;
+      expect(broken!.sentence).toContain(`: server ${lane} `);
       expect(verdictText(verdict)).toMatch(
-        new RegExp(` ${breach!.step}\\. .*\\n +✗ This step breaks the ${breach!.rule}`),
+        new RegExp(` ${broken!.step}\\. .*\\n +✗ This step breaks the ${broken!.rule}`),
       );
 
       const graded = await judgedText(exercise, text);
@@ -104,9 +104,9 @@ describe("the report on a project", { timeout: 120_000 }, () => {
   ])("marks only the failing reply where no rule can be read: %s, which %s", async (slug, name) => {
     const { text } = plantedBugs.find((bug) => bug.project === slug && bug.name === name)!;
     const verdict = await judgedText(await loadExercise(slug), text, ownCheck);
-    const { breach, playback } = runOf(failure(verdict).outcome)!;
+    const { breach: broken, playback } = runOf(failure(verdict).outcome)!;
 
-    expect(breach).toBeUndefined();
+    expect(broken).toBeUndefined();
     const { label, step } = playback!.debug!.cause!;
     expect(label).toBe("failing reply");
     expect(playback!.situations[step - 1]!.moves[0]!.text).toMatch(/sends .*“reply”/);

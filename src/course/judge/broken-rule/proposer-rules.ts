@@ -1,9 +1,9 @@
 /** Where a proposer's messages break the unique-ballot rule or the value-selection rule. */
 import { formatList } from "../../../text/index.ts";
 import { distinct, rashProposal, type Deed, type History } from "../../figures/sheet/index.ts";
-import type { Evidence, ReadRun } from "./reading.ts";
+import type { BrokenRuleInTrace, ReadRun } from "./reading.ts";
 
-export const proposerBreaches = (run: ReadRun): readonly Evidence[] =>
+export const rulesBrokenByProposers = (run: ReadRun): readonly BrokenRuleInTrace[] =>
   [...run.heads.keys()].flatMap((column) => {
     const proposals = run.deeds.filter((deed) => deed.kind === "propose" && deed.column === column);
     const [first] = proposals;
@@ -15,7 +15,7 @@ export const proposerBreaches = (run: ReadRun): readonly Evidence[] =>
   });
 
 /** Blames the second prepare for the ballot if the second value has come from it. */
-function secondValue(run: ReadRun, first: Deed, second: Deed): Evidence {
+function secondValue(run: ReadRun, first: Deed, second: Deed): BrokenRuleInTrace {
   const asks = run.deeds.filter(
     ({ kind, column, at }) => kind === "ask" && column === first.column && at < second.at,
   );
@@ -60,7 +60,7 @@ function isRash(run: ReadRun, { node, column, at }: Deed): boolean {
   });
 }
 
-function wrongSelection(run: ReadRun, deed: Deed): Evidence {
+function wrongSelection(run: ReadRun, deed: Deed): BrokenRuleInTrace {
   const { node, column, at } = deed;
   const promises = run.received.filter(
     (one) => one.kind === "promise" && one.to === node && one.column === column && one.at < at,

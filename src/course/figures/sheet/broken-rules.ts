@@ -1,12 +1,12 @@
 /** The broken rules that a sheet marks in red, each with the deed that broke it. */
 import type { Deed, History } from "./history.ts";
 import { columnsKnownTo } from "./proposer.ts";
-import type { BoxFault, ColumnFault } from "./sheet.ts";
+import type { BrokenRuleInBox, BrokenRuleInColumn } from "./sheet.ts";
 
 export type Voter = History["rows"][number];
 
-interface Offence<Fault> {
-  readonly fault: Fault;
+interface BrokenRuleWithDeeds {
+  readonly broken: BrokenRuleInBox;
   readonly deed: Deed;
   /** The deed that it contradicts. */
   readonly earlier: Deed;
@@ -27,32 +27,32 @@ export function lateVote(
   voter: Voter,
   column: number,
   closes: History["closes"],
-): Offence<BoxFault> | undefined {
+): BrokenRuleWithDeeds | undefined {
   const [[deed], earlier] = [votesOf(voter, column), closerOf(voter, column, closes)];
   if (deed === undefined || earlier === undefined) return undefined;
   const after = earlier.kind === "vote" ? "vote" : "promise";
   const hasRestarted = voter.restartsAt.some((at) => earlier.at < at && at < deed.at);
-  return { fault: { kind: "late", column: earlier.column, after, hasRestarted }, deed, earlier };
+  return { broken: { kind: "late", column: earlier.column, after, hasRestarted }, deed, earlier };
 }
 
 /**
  * Every promise counts, because an acceptor may answer a duplicated request differently after a restart. Reporting a late vote
- * in place of a higher one is no second fault.
+ * in place of a higher one does not count as a second broken rule.
  */
-export const hiddenVotes = ({ deeds }: Voter, column: number): readonly Offence<BoxFault>[] =>
+export const hiddenVotes = ({ deeds }: Voter, column: number): readonly BrokenRuleWithDeeds[] =>
   deeds
     .filter((deed) => deed.kind === "promise" && deed.column === column)
     .flatMap((deed) => {
       const earlier = deeds.findLast((one) => one.kind === "vote" && one.at < deed.at && one.column < column);
       if (earlier === undefined || earlier.column <= (deed.last?.column ?? -1)) return [];
-      return { fault: { kind: "hidden", column: earlier.column } as const, deed, earlier };
+      return { broken: { kind: "hidden", column: earlier.column } as const, deed, earlier };
     });
 
 /** Until promises close boxes, a proposer cannot be blamed for the votes that it has not heard of. */
 export function rashProposal(
   { heads, closes }: Pick<History, "heads" | "closes">,
   own: number,
-): ColumnFault | undefined {
+): BrokenRuleInColumn | undefined {
   const [proposed] = heads[own]!.proposed;
   if (proposed === undefined) return undefined;
   return columnsKnownTo(heads, own)

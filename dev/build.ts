@@ -21,7 +21,12 @@ const neverInPages = ["src/programs/{cli,cluster,site,workshop,lab/server}/**"];
 const parts = {
   core: { sources: ["dev/core.ts", "src/engine/check/assembly/*.ts"], commands: ["dev/core.ts"] },
   programs: {
-    sources: ["tsconfig*.json", "rolldown.config.ts", "dev/{licences,side-effects}.ts", "src/**/*.{ts,js}"],
+    sources: [
+      "tsconfig*.json",
+      "rolldown.config.ts",
+      "dev/{licences,side-effects}.ts",
+      "src/**/*.{ts,js,json}",
+    ],
     except: ["src/programs/lab/client/**"],
     commands: [
       "node_modules/typescript/bin/tsc -p tsconfig.build.json",
@@ -51,7 +56,10 @@ const parts = {
       (mode) => `${vite} --config src/programs/lab/client/player/vite.config.ts --mode ${mode}`,
     ),
   },
-  exercises: { sources: ["dev/exercises.ts", "exercises/**/*.*"], commands: ["dev/exercises.ts"] },
+  exercises: {
+    sources: ["dev/exercises.ts", "exercises/**/*.*", "src/programs/study/released-stubs.json"],
+    commands: ["dev/exercises.ts"],
+  },
 } satisfies Record<string, Part>;
 
 export type PartName = keyof typeof parts;

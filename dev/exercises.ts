@@ -14,7 +14,7 @@ const isAttempt = (path: string): boolean => /\.attempt-\d+\.ts$/.test(path);
 const othersIn = (folder: string): readonly string[] =>
   globSync("*/*.ts", { cwd: folder })
     .map((file) => file.replaceAll("\\", "/"))
-    .filter((file) => !isAttempt(file) && textsOfCourse().get(file)?.at(-1) !== idOf(read(folder, file)));
+    .filter((file) => !isAttempt(file) && textsOfCourse.get(file)?.at(-1) !== idOf(read(folder, file)));
 
 /**
  * Copies the exercises as learners get them. Somebody may have written a solution over a stub and committed it; git still has
@@ -27,7 +27,7 @@ export async function layAside(
   rmSync(to, { recursive: true, force: true });
   cpSync(from, to, { recursive: true, filter: (path) => !isAttempt(path) });
   for (const file of othersIn(to)) {
-    const text = await inGit(textsOfCourse().get(file)?.at(-1), from);
+    const text = await inGit(textsOfCourse.get(file)?.at(-1), from);
     if (text !== null) writeFileSync(join(to, file), text);
     const instead = text === null ? "" : ", so learners get that one from git";
     process.stdout.write(
@@ -47,13 +47,16 @@ async function inGit(id: string | undefined, folder: string): Promise<string | n
 
 /** Notes the stubs and visible tests of today as the course's own. */
 function handOut(): void {
-  const known = new Map(textsOfCourse());
+  const known = new Map(textsOfCourse);
   for (const file of othersIn(courseExercises)) {
     const id = idOf(read(courseExercises, file));
     known.set(file, [...(known.get(file) ?? []).filter((one) => one !== id), id]);
   }
-  const lines = [...known].map(([file, ids]) => [file, ...ids].join(" ")).sort();
-  writeFileSync(join(courseExercises, "handed-out.txt"), `${lines.join("\n")}\n`);
+  const lines = [...known].map(([file, ids]) => `${JSON.stringify(file)}: ${JSON.stringify(ids)}`).sort();
+  writeFileSync(
+    new URL("../src/programs/study/released-stubs.json", import.meta.url),
+    `{\n${lines.join(",\n")}\n}\n`,
+  );
 }
 
 /** For the linter: learners would get an earlier text. */

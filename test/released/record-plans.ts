@@ -1,6 +1,6 @@
 /**
  * Records the workshop plans and the questions of every release from git, and keeps the questions that have since left
- * the lessons in notebooks/plans/retired-questions.json. Run it after removing a question, or adding a release below.
+ * the lessons in retired-questions.json. Run it after removing a question, or adding a release below.
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -8,8 +8,7 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { parseNotebook } from "../../src/notebook/ipynb/index.ts";
 import { parseQuestionCell } from "../../src/programs/lab/shared/cells.ts";
-import { heirsOf } from "../../src/programs/workshop/plan-references.ts";
-import { retiredQuestionsFile, type RetiredQuestion } from "../../src/programs/workshop/retired-questions.ts";
+import { heirsOf, type RetiredQuestion } from "../../src/programs/workshop/plan-references.ts";
 import { lessonsOfCourse } from "../programs/workshop/course.ts";
 import { packSamples } from "./samples.ts";
 
@@ -57,7 +56,7 @@ const retired = [...questions.values()].filter(({ lesson, id }) =>
   ),
 );
 writeFileSync(
-  retiredQuestionsFile,
+  new URL("../../src/programs/workshop/retired-questions.json", import.meta.url),
   `[\n${retired.map((question) => JSON.stringify(question)).join(",\n")}\n]\n`,
 );
 console.log(`${retired.length} of ${questions.size} released questions are retired.`);

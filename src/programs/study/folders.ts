@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { catalogue, catalogued } from "../../course/judge/index.ts";
 import { packageRoot } from "./package-root.ts";
@@ -28,10 +28,16 @@ export function exercisesFolder(from: string = process.cwd()): string | null {
   }
 }
 
-/** Whether this is a learner's folder of exercises. The package's own folder is recognised by its `handed-out.txt`. */
 const belongsToLearner = (exercises: string): boolean =>
-  !existsSync(join(exercises, "handed-out.txt")) &&
-  catalogue.some(({ slug }) => existsSync(join(exercises, slug)));
+  catalogue.some(({ slug }) => existsSync(join(exercises, slug))) && !belongsToCourse(exercises);
+
+/** Whether the folder is part of any clone or installation of this package, or a copy of the folder of an earlier release. */
+function belongsToCourse(exercises: string): boolean {
+  if (existsSync(join(exercises, "handed-out.txt"))) return true;
+  const manifest = join(dirname(exercises), "package.json");
+  // Not parsed, because a syntax error in the learner's own package.json must not hide their exercises.
+  return existsSync(manifest) && /"name"\s*:\s*"paxoslab"/.test(readFileSync(manifest, "utf8"));
+}
 
 /** Where the learner's solution of an exercise is, or would be. @throws RangeError if there is no such exercise. */
 export function solutionFile(slug: string, exercises: string): string {

@@ -7,7 +7,6 @@ import { isDeepStrictEqual } from "node:util";
 import {
   makeFolder,
   readText,
-  readTextSync,
   retryWhileLocked,
   writeAtomically,
   textDigest,
@@ -18,6 +17,7 @@ import { catalogued, inFormerNames, loadExercise, type PortNames } from "../../c
 import { usesFormerNames } from "../grader/prepare/source-text.ts";
 import { courseExercises, solutionFile } from "./folders.ts";
 import { packageRoot } from "./package-root.ts";
+import releasedStubs from "./released-stubs.json" with { type: "json" };
 
 /** The build's pristine copy of `exercises`, in case the learner has edited the originals. */
 export const originalExercises = join(packageRoot, "dist/exercises");
@@ -220,7 +220,7 @@ export async function updateUntouched(
 
 /**
  * Reads the folder's record of digests, or returns null if it is damaged. Without a recorded digest, a file counts as edited
- * unless `handed-out.txt` lists its contents.
+ * unless `released-stubs.json` lists its contents.
  */
 async function noteIn(folder: string): Promise<Partial<Record<string, string>> | null> {
   if (!existsSync(join(folder, noteName))) return {};
@@ -240,17 +240,12 @@ export const idOf = (text: string): string => {
     .slice(0, 12);
 };
 
-/** Maps each stub and visible test to the ids of all its released versions, with the current one last. */
-export function textsOfCourse(): ReadonlyMap<string, readonly string[]> {
-  const lines = readTextSync(join(packageRoot, "exercises/handed-out.txt")).trim().split("\n");
-  return new Map(
-    lines.map((line) => {
-      const [file = "", ...ids] = line.split(" ");
-      return [file, ids];
-    }),
-  );
-}
+/**
+ * Maps each stub and visible test to the ids of all its released versions, with the current one last. `npm run hand-out`
+ * writes the file.
+ */
+export const textsOfCourse: ReadonlyMap<string, readonly string[]> = new Map(Object.entries(releasedStubs));
 
 /** Whether any release has handed out this text. */
 export const isOfCourse = (text: string): boolean =>
-  [...textsOfCourse().values()].some((ids) => ids.includes(idOf(text)));
+  [...textsOfCourse.values()].some((ids) => ids.includes(idOf(text)));

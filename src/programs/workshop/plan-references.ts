@@ -1,9 +1,22 @@
-import { titlesIn, slugger, type Notebook } from "../../notebook/ipynb/index.ts";
+import { titlesIn, slugger, type Notebook, type Question } from "../../notebook/ipynb/index.ts";
 import { closestMatch } from "../../protocols/core/index.ts";
 import { ourMetadata, parseQuestionCell, stringsIn } from "../lab/shared/cells.ts";
 import { findLesson } from "../lab/shared/former-names.ts";
 import { originsOf } from "../lab/shared/moved.ts";
-import { retiredQuestions } from "./retired-questions.ts";
+import retired from "./retired-questions.json" with { type: "json" };
+
+export interface RetiredQuestion extends Pick<Question, "text" | "choices" | "right"> {
+  /** The slug that its lesson had. */
+  readonly lesson: string;
+  /** The id of its cell. */
+  readonly id: string;
+}
+
+/**
+ * The questions that earlier releases had in their lessons, and that plans and stored rooms may still refer to.
+ * test/released/record-plans.ts writes the file.
+ */
+export const retiredQuestions: readonly RetiredQuestion[] = retired;
 
 export interface LessonText {
   readonly slug: string;
@@ -59,7 +72,7 @@ export function resolveReference(
   const opens = section.slug === "" ? `${lesson.slug} at its beginning` : `“${section.title}”${where}`;
   if (wanted.section !== undefined && (lesson !== named || !hasSection(lesson)))
     warn(`${named.slug} has no section "${wanted.section}". The step opens ${opens}.`);
-  const isRetired = retiredQuestions().some(
+  const isRetired = retiredQuestions.some(
     ({ id, lesson: former }) => id === wanted.question && heirsOf(former, lessons).includes(lesson),
   );
   if (wanted.question === null || hasQuestion(lesson) || isRetired)

@@ -6,8 +6,13 @@ import { originsOf } from "../lab/shared/moved.ts";
 import type { LessonCell } from "../lab/host/lessons.ts";
 import type { CustomQuestion, PlannedStep } from "../lab/host/room.ts";
 import { readPlanFile, type ReadPlanFile, type StepInFile } from "./plan-file.ts";
-import { heirsOf, resolveReference, requireSlug, type LessonText } from "./plan-references.ts";
-import { retiredQuestions } from "./retired-questions.ts";
+import {
+  heirsOf,
+  resolveReference,
+  requireSlug,
+  retiredQuestions,
+  type LessonText,
+} from "./plan-references.ts";
 import { questionKey } from "./room/state.ts";
 
 /** The agenda of a workshop. */
@@ -151,7 +156,7 @@ export function questionsIn(lessons: readonly LessonText[]): CourseQuestions {
     }
   }
   const retire = (slugsOf: (lesson: string) => readonly string[]): void => {
-    for (const { lesson, id, ...question } of retiredQuestions())
+    for (const { lesson, id, ...question } of retiredQuestions)
       for (const key of slugsOf(lesson).map((slug) => questionKey(slug, id)))
         if (!found.has(key)) found.set(key, { ...question, isRetired: true });
   };

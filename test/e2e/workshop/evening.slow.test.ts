@@ -5,7 +5,7 @@ import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import type { ParticipantAction, Joined } from "../../../src/programs/lab/host/room.ts";
 import { startWorkshop, type Workshop } from "../../../src/programs/workshop/index.ts";
-import { retiredQuestions } from "../../../src/programs/workshop/retired-questions.ts";
+import { retiredQuestions } from "../../../src/programs/workshop/plan-references.ts";
 import { RoomStore, databasePath } from "../../../src/programs/workshop/store.ts";
 import { launchBrowser, whyNoBrowser, withoutOfflineCache } from "../browser.ts";
 import { needs } from "../../needs.ts";
@@ -146,7 +146,7 @@ describe("a workshop on three screens: instructor, projector and phone", needs(w
   });
 
   it("asks a question that has left its lesson, and the phone shows it", async () => {
-    const { text, choices, right } = retiredQuestions().find(({ id }) => id === "ask-highest-wins")!;
+    const { text, choices, right } = retiredQuestions.find(({ id }) => id === "ask-highest-wins")!;
     await press("Next: From an old plan");
     await press(/^Ask the question/);
     for (const page of [projector, phone]) await shows(page, text.slice(-20));

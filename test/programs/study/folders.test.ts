@@ -1,4 +1,4 @@
-import { mkdir } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { exercisesFolder, exercisesHere, solutionFile } from "../../../src/programs/study/folders.ts";
@@ -25,6 +25,17 @@ it("exercisesFolder finds a project's exercises from a subfolder", async () => {
   await mkdir(join(folder, "exercises/acceptor"), { recursive: true });
   await mkdir(join(folder, "notebooks/exercises/press-ups"), { recursive: true });
   expect(exercisesFolder(join(folder, "notebooks"))).toBe(join(folder, "exercises"));
+});
+
+it.each([
+  ["another clone", "package.json", '{ "name": "paxoslab" }', false],
+  ["an earlier release", "exercises/handed-out.txt", "", false],
+  ["a project that uses the package", "package.json", '{ "dependencies": { "paxoslab": "*" } }', true],
+  ["a project with a damaged package.json", "package.json", "{ half", true],
+])("exercisesFolder tells whether the exercises of %s are the learner's", async (_, file, text, isFound) => {
+  await mkdir(join(folder, "exercises/acceptor"), { recursive: true });
+  await writeFile(join(folder, file), text);
+  expect(exercisesFolder(folder)).toBe(isFound ? join(folder, "exercises") : null);
 });
 
 it("exercisesFolder honours PAXOSLAB_EXERCISES", () => {

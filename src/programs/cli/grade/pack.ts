@@ -14,7 +14,7 @@ export const packGrader = (root: string, hiddenSolutions: readonly string[]): Pr
     const [top, slug = ""] = file.split("/");
     if (top === "solutions") return !hiddenSolutions.includes(slug);
     if (top === "dist") return !notForGrading.test(file);
-    return ["package.json", "LICENSE", "exercises/handed-out.txt"].includes(file);
+    return ["package.json", "LICENSE"].includes(file);
   });
 
 /**

@@ -1,6 +1,6 @@
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import type { Move, Playback } from "../../../../course/figures/index.ts";
-import { prefersReducedMotion } from "../stage/motion.ts";
+import { prefersReducedMotion, readingMs } from "../stage/motion.ts";
 import {
   answersIn,
   choicesFrom,
@@ -95,8 +95,6 @@ function openingStep(
 
 export type Position = ReturnType<typeof usePosition>;
 
-/** The time to read the sentence of a step. */
-const readingMs = 1_600;
 /** The run of a game plays at this pace, or faster if it would otherwise take longer than `maxPlayMs`. */
 const stepMs = 300;
 const maxPlayMs = 4_000;

@@ -1,21 +1,7 @@
 import type { legendOf } from "../../../../course/figures/sheet/index.ts";
+import { Svg, type SvgProps } from "../stage/stage.tsx";
 
-interface SheetSvgProps {
-  readonly width: number;
-  readonly height: number;
-  /** A drawing from `course/figures`, in which all text is escaped. */
-  readonly svg: string;
-}
-
-export const SheetSvg = ({ width, height, svg }: SheetSvgProps) => (
-  <svg
-    class="paxoslab-st"
-    {...{ width, height }}
-    viewBox={`0 0 ${width} ${height}`}
-    aria-hidden="true"
-    dangerouslySetInnerHTML={{ __html: svg }}
-  />
-);
+export const SheetSvg = (props: SvgProps) => <Svg {...props} class="paxoslab-st" />;
 
 /** The legend of a vote sheet. */
 export const Marks = ({ legend }: { readonly legend: ReturnType<typeof legendOf> }) => (

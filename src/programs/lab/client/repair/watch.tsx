@@ -4,7 +4,7 @@ import { ballotsIn, lensOf, runOf } from "../../../../course/board/index.ts";
 import type { Attack } from "../../../../course/repair/index.ts";
 import { Coloured } from "../player/panels.tsx";
 import { stepByKey, StepBar } from "../player/steps.tsx";
-import { prefersReducedMotion } from "../stage/motion.ts";
+import { prefersReducedMotion, readingMs } from "../stage/motion.ts";
 import { Scene, useFrame, type Shown, type Trial } from "./scene.tsx";
 
 interface WatchProps extends Shown, Pick<Trial, "line"> {
@@ -22,8 +22,6 @@ interface WatchProps extends Shown, Pick<Trial, "line"> {
   readonly next: { readonly label: string; readonly act: () => void };
 }
 
-const tapMs = 1_600;
-
 /** Plays a run up to its turning point, and then to its end. */
 export function Watch({ model, taps, isAttack, turn, turnLabel, outcome, next, ...scene }: WatchProps) {
   const [count, setCount] = useState(1);
@@ -35,7 +33,7 @@ export function Watch({ model, taps, isAttack, turn, turnLabel, outcome, next, .
   };
   const isPlaying = !isPaused && !isOver;
   useEffect(() => {
-    const timer = isPlaying ? setTimeout(() => goTo(count + 1, false), tapMs) : undefined;
+    const timer = isPlaying ? setTimeout(() => goTo(count + 1, false), readingMs) : undefined;
     return () => clearTimeout(timer);
   }, [count, isPlaying]);
   const remark = isAtTurn ? turn! : undefined;

@@ -4,6 +4,9 @@ import type { Drawing, DrawnItem, DrawnRow, Frame, Rect } from "../../../../cour
 /** The time for one leg of a message's journey. */
 const legMs = 220;
 
+/** The time to read the sentence of a step, while a run plays by itself. */
+export const readingMs = 1_600;
+
 export const prefersReducedMotion = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 /** `getAnimations` would lay out the page in the middle of an update. */

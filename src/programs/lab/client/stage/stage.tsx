@@ -97,18 +97,21 @@ function ItemView({
   );
 }
 
-/** @param svg a drawing from `course/figures/stage`, in which all text is escaped. */
+export interface SvgProps {
+  readonly width: number;
+  readonly height: number;
+  /** A drawing from `course/figures`, in which all text is escaped. */
+  readonly svg: string;
+}
+
 export const Svg = ({
   width,
   height,
   svg,
-}: {
-  readonly width: number;
-  readonly height: number;
-  readonly svg: string;
-}) => (
+  class: name = "drawing",
+}: SvgProps & { readonly class?: string }) => (
   <svg
-    class="drawing"
+    class={name}
     width={width}
     height={height}
     viewBox={`0 0 ${width} ${height}`}

@@ -166,10 +166,10 @@ export default defineConfig({
       rules: { "max-lines-per-function": ["error", { max: 70, IIFEs: true }] },
     },
     // A solution may import exactly what the entry point `paxoslab/core` exports.
-    { files: ["src/course/judge/public-core.ts"], rules: { "no-restricted-imports": "off" } },
+    { files: ["src/judge/core/public-core.ts"], rules: { "no-restricted-imports": "off" } },
     {
       // It assembles a kernel for the browser from the inner parts of the real one, and offers the entry points to cells.
-      files: ["src/programs/lab/client/in-browser/**"],
+      files: ["src/lab/client/in-browser/**"],
       rules: { "no-restricted-imports": "off" },
     },
     {
@@ -194,7 +194,7 @@ export default defineConfig({
     },
     {
       // They show how long a search takes, and load what draws a figure; what they find out depends on neither.
-      files: ["src/course/verify/**", "src/course/figures/mime.ts", "src/course/figures/playback/html.ts"],
+      files: ["src/tools/verify/**", "src/figures/mime.ts", "src/figures/playback/html.ts"],
       rules: { "no-restricted-globals": "off" },
     },
     {
@@ -208,7 +208,7 @@ export default defineConfig({
       },
     },
     {
-      files: ["src/programs/cli/**", "bench/**", "test/**"],
+      files: ["src/cli/**", "bench/**", "test/**"],
       rules: { "no-console": "off" },
     },
     {

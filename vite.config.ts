@@ -4,10 +4,10 @@ import { defineConfig, type Plugin } from "vite";
 import { commit } from "./dev/commit.ts";
 import { pageLicences } from "./dev/licences.ts";
 import { treeshake } from "./dev/side-effects.ts";
-import { browserTargets } from "./src/programs/lab/host/browsers.ts";
+import { browserTargets } from "./src/platform/browsers/index.ts";
 
 const inBrowser = (name: string): string =>
-  `${import.meta.dirname}/src/programs/lab/client/in-browser/node/${name}.ts`;
+  `${import.meta.dirname}/src/lab/client/in-browser/node/${name}.ts`;
 
 /** What the kernel uses of Node and of native programs, for cells that run in the browser. */
 const nodeInBrowser = {
@@ -60,7 +60,7 @@ const licences = pageLicences();
 
 /** The page of the lab: built once, served by `paxoslab lab`, working without a network. */
 export default defineConfig({
-  root: "src/programs/lab/client",
+  root: "src/lab/client",
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   logLevel: "warn",
   define: commit,
@@ -68,8 +68,8 @@ export default defineConfig({
   resolve: {
     alias: [
       ...Object.entries(nodeInBrowser).map(([find, replacement]) => ({ find, replacement })),
-      { find: /^katex$/, replacement: `${import.meta.dirname}/src/programs/lab/client/light/katex.ts` },
-      { find: /^entities$/, replacement: `${import.meta.dirname}/src/programs/lab/client/light/entities.ts` },
+      { find: /^katex$/, replacement: `${import.meta.dirname}/src/lab/client/light/katex.ts` },
+      { find: /^entities$/, replacement: `${import.meta.dirname}/src/lab/client/light/entities.ts` },
     ],
   },
   experimental: {
@@ -94,11 +94,11 @@ export default defineConfig({
       treeshake,
       checks: { eval: false, pluginTimings: false },
       input: {
-        index: "src/programs/lab/client/index.html",
-        site: "src/programs/lab/client/site/main.tsx",
-        participant: "src/programs/lab/client/room/main.tsx",
-        instructor: "src/programs/lab/client/room/instructor.tsx",
-        projector: "src/programs/lab/client/room/projector.tsx",
+        index: "src/lab/client/index.html",
+        site: "src/lab/client/site/main.tsx",
+        participant: "src/lab/client/room/main.tsx",
+        instructor: "src/lab/client/room/instructor.tsx",
+        projector: "src/lab/client/room/projector.tsx",
       },
     },
     // Plotly alone is larger than the default limit; it is loaded only when a figure is shown.

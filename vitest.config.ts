@@ -4,27 +4,27 @@ import { basename, dirname, join } from "node:path";
 import { defaultServerConditions } from "vite";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { parseCLI } from "vitest/node";
-import type * as Folders from "./src/programs/study/folders.ts";
-import { kindsOfMode, leftOut, testFiles } from "./test/kinds.ts";
-import { Reporter } from "./test/reporter.ts";
-import { sources } from "./test/source-of.ts";
-import { parseTurn, turnOfCommit, turnVariable, type Turn } from "./test/turns.ts";
+import type * as Folders from "./src/judge/study/folders.ts";
+import { kindsOfMode, leftOut, testFiles } from "./test/support/kinds.ts";
+import { Reporter } from "./test/support/reporter.ts";
+import { sources } from "./test/support/source-of.ts";
+import { parseTurn, turnOfCommit, turnVariable, type Turn } from "./test/support/turns.ts";
 
 // Kernels and commands are started from the sources hundreds of times: each would compile all of them again.
 process.env["NODE_COMPILE_CACHE"] ??= join(import.meta.dirname, "node_modules/.cache/node");
 
 /** Tests that add to the catalogue of exercises. Each needs a process of its own. */
 const ownCatalogue = [
-  "test/programs/cli/grade/bundled-course",
-  "test/programs/cli/new/run",
-  "test/programs/grader/solutions",
-  "test/programs/grader/course/own-exercise",
-  "test/programs/lab/server/course-exercise",
-  "test/programs/study/check",
+  "test/grader/commands/grade/bundled-course",
+  "test/judge/commands/new/run",
+  "test/grader/solutions",
+  "test/grader/course/own-exercise",
+  "test/lab/server/course-exercise",
+  "test/judge/study/check",
 ].map((name) => `${name}{,.slow}.test.ts`);
 
 /** Tests that replace the package's folder with `vi.mock`, which has no effect on built modules. */
-const ownRoot = "test/programs/study/{deleted-solutions.slow,line-ends}.test.ts";
+const ownRoot = "test/judge/study/{deleted-solutions.slow,line-ends}.test.ts";
 
 const campaigns = "test/**/*.campaign.test.ts";
 
@@ -42,14 +42,14 @@ const pureLayers = process.argv.includes("run")
   ? [/\/src\/(?:api(?!(?:\/compat)?\/study|\/vitest)|text|protocols|engine|course)\//]
   : [];
 
-/** Projects say how a file is run, not when: test/kinds.ts decides that. */
+/** Projects say how a file is run, not when: test/support/kinds.ts decides that. */
 const projects = (excluded: readonly string[]): TestProjectInlineConfiguration[] =>
   [
     // These files leave nothing behind, and sharing processes saves hundreds of starts.
     {
       name: "unit",
       server: { deps: { external: pureLayers } },
-      setupFiles: ["test/shared-catalogue.ts", "test/exercises/judge-in-turn.ts"],
+      setupFiles: ["test/judge/shared-catalogue.ts", "test/judge/stubs/judge-in-turn.ts"],
       include: ["test/**/*.test.ts", "exercises/**/*.test.ts"],
       exclude: ["test/e2e/**", campaigns, ownRoot, ...ownCatalogue],
       isolate: false,
@@ -69,13 +69,13 @@ const projects = (excluded: readonly string[]): TestProjectInlineConfiguration[]
     { name: "campaign", server: { deps: { external: pureLayers } }, include: [campaigns], exclude: [] },
   ].map((test) => ({
     extends: true,
-    test: { ...test, globalSetup: "test/build.ts", exclude: [...test.exclude, ...excluded] },
+    test: { ...test, globalSetup: "test/support/build.ts", exclude: [...test.exclude, ...excluded] },
   }));
 
 /** The learner's copies of the exercises' tests take the place of the course's. */
 async function learnerProjects(excluded: readonly string[]): Promise<TestProjectInlineConfiguration[]> {
   // Node loads it. Vite would first bundle each exercise of the catalogue, which takes seconds.
-  const folders = new URL("src/programs/study/folders.ts", import.meta.url).href;
+  const folders = new URL("src/judge/study/folders.ts", import.meta.url).href;
   const own = ((await import(folders)) as typeof Folders).exercisesHere();
   const begun = existsSync(own) ? readdirSync(own).map((slug) => `exercises/${slug}/**`) : [];
   const include = [`${basename(own)}/*/*.test.ts`];
@@ -113,8 +113,8 @@ export default defineConfig(async ({ mode }) => {
     resolve: { alias: sources },
     ssr: { resolve: { conditions: [...(kinds ? ["solution"] : []), ...defaultServerConditions] } },
     test: {
-      globalSetup: "test/temporary-folder.ts",
-      setupFiles: ["test/environment.ts", ...(kinds ? ["test/cost/meter.ts"] : [])],
+      globalSetup: "test/support/temporary-folder.ts",
+      setupFiles: ["test/support/environment.ts", ...(kinds ? ["test/support/cost/meter.ts"] : [])],
       projects: kinds ? projects(excluded) : await learnerProjects(excluded),
       ...(kinds && { reporters: [new Reporter(excluded, turn)], silent: "passed-only" as const }),
       env: {
@@ -123,7 +123,7 @@ export default defineConfig(async ({ mode }) => {
         // Tests must not touch their user's solutions or kernel history.
         PAXOSLAB_WORK: join(import.meta.dirname, "node_modules/.cache/work"),
         PAXOSLAB_KERNEL_HISTORY: "off",
-        // Only tests about types start a compiler beside each kernel (see test/e2e/typed.ts): it costs two seconds.
+        // Only tests about types start a compiler beside each kernel (see test/support/typed.ts): it costs two seconds.
         PAXOSLAB_KERNEL_TYPES: "off",
       },
       // A third worker on two cores makes the whole run slower.

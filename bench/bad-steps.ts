@@ -1,4 +1,4 @@
-import { commands, filesWith, mistakes, processTree, runOn } from "../test/e2e/bad-steps/table.ts";
+import { commands, filesWith, mistakes, processTree, runOn } from "../test/cli/e2e/bad-steps/table.ts";
 import { megabytes } from "./memory.ts";
 import { allOrFirst } from "./size.ts";
 

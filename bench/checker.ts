@@ -1,5 +1,5 @@
 import { explorer, type Explorer, type Model } from "../src/engine/check/index.ts";
-import { exploreMessageSet } from "../src/course/deprecated/check.ts";
+import { exploreMessageSet } from "../src/api/deprecated/check.ts";
 import { naiveExplorer } from "../test/engine/check/naive.ts";
 import type { ProtocolTypes } from "../src/protocols/core/index.ts";
 import {
@@ -8,7 +8,7 @@ import {
   modelNamed,
   registerPaxos,
   separateRoles,
-} from "../src/course/verify/index.ts";
+} from "../src/tools/verify/index.ts";
 import { formatCount, formatSeconds, median, once } from "./measure.ts";
 import { collectGarbage } from "./memory.ts";
 import { allOrFirst, sized } from "./size.ts";

@@ -2,9 +2,9 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Browser, Locator } from "playwright-core";
-import { startLab } from "../src/programs/lab/server/index.ts";
-import { labLink, launchBrowser } from "../test/e2e/browser.ts";
-import { LessonOnPage } from "../test/e2e/lab/lab-page.ts";
+import { startLab } from "../src/lab/server/index.ts";
+import { labLink, launchBrowser } from "../test/support/browser.ts";
+import { LessonOnPage } from "../test/lab/e2e/local/lab-page.ts";
 import { formatSeconds, median } from "./measure.ts";
 import { sized } from "./size.ts";
 

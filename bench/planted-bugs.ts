@@ -1,6 +1,6 @@
 import { explorer, Walks } from "../src/engine/check/index.ts";
-import type { AnyModel } from "../src/course/verify/index.ts";
-import { plantedBugs } from "../test/mutants/own-protocols/bank.ts";
+import type { AnyModel } from "../src/tools/verify/index.ts";
+import { plantedBugs } from "../test/engine/mutants/own-protocols/bank.ts";
 import { formatSeconds, median, once } from "./measure.ts";
 import { allOrFirst, sized } from "./size.ts";
 

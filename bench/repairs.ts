@@ -2,10 +2,10 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { answerTo, rounds } from "../src/course/repair/index.ts";
-import { startLab } from "../src/programs/lab/server/index.ts";
+import { startLab } from "../src/lab/server/index.ts";
 import { correctTables, tableFor } from "../test/course/repair/support.ts";
-import { launchBrowser } from "../test/e2e/browser.ts";
-import { RepairOnPage, rightCards } from "../test/e2e/opening.ts";
+import { launchBrowser } from "../test/support/browser.ts";
+import { RepairOnPage, rightCards } from "../test/lab/e2e/opening.ts";
 import { formatSeconds, median } from "./measure.ts";
 import { sized } from "./size.ts";
 

@@ -22,7 +22,7 @@ export async function searchWith<V extends ProtocolTypes>(
   limits: Limits = {},
 ): Promise<Timed<V>> {
   const workers: Worker[] = [];
-  const entry = new URL("../dist/programs/cli/verify/helper.js", import.meta.url);
+  const entry = new URL("../dist/tools/commands/verify/helper.js", import.meta.url);
   const start = (): readonly Post[] => {
     while (workers.length < threads - 1) workers.push(new Worker(entry));
     return workers.map((worker) => (message) => worker.postMessage(message));

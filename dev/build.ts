@@ -27,11 +27,11 @@ const parts = {
       "dev/{licences,side-effects}.ts",
       "src/**/*.{ts,js,json}",
     ],
-    except: ["src/programs/lab/client/**"],
+    except: ["src/lab/client/**"],
     commands: [
       "node_modules/typescript/bin/tsc -p tsconfig.build.json",
       "rolldown.config.ts",
-      "dist/notebook/kernel/service/join-declarations.js",
+      "dist/kernel/service/join-declarations.js",
     ],
   },
   page: {
@@ -47,17 +47,17 @@ const parts = {
   },
   player: {
     sources: [
-      "{dev,src/notebook/files}/licences.ts",
+      "{dev,src/platform/files}/licences.ts",
       "dev/side-effects.ts",
       "src/{text,protocols,engine,course,programs/lab}/**/*.{ts,tsx,css}",
     ],
     except: neverInPages,
     commands: ["player", "board", "levels", "knob"].map(
-      (mode) => `${vite} --config src/programs/lab/client/player/vite.config.ts --mode ${mode}`,
+      (mode) => `${vite} --config src/lab/client/player/vite.config.ts --mode ${mode}`,
     ),
   },
   exercises: {
-    sources: ["dev/exercises.ts", "exercises/**/*.*", "src/programs/study/released-stubs.json"],
+    sources: ["dev/exercises.ts", "exercises/**/*.*", "src/judge/study/released-stubs.json"],
     commands: ["dev/exercises.ts"],
   },
 } satisfies Record<string, Part>;
@@ -105,10 +105,7 @@ function digestOf({ sources, except = [] }: Part): string {
 
 /** A module whose source is gone must not be found by a program that still names it. */
 function removeOrphans(): void {
-  const exclude = [
-    "dist/programs/lab/{page,player,board,levels,knob}/**",
-    "dist/notebook/kernel/declarations/**",
-  ];
+  const exclude = ["dist/lab/{page,player,board,levels,knob}/**", "dist/kernel/declarations/**"];
   const built = "dist/{api,text,protocols,engine,course,notebook,programs}/**/*.{js,d.ts}";
   for (const file of globSync(built, { cwd: root, exclude })) {
     const source = join(root, file.replace("dist", "src").replace(/\.(?:js|d\.ts)$/, ""));

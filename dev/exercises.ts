@@ -2,8 +2,8 @@ import { execFile } from "node:child_process";
 import { cpSync, globSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { courseExercises } from "../src/programs/study/folders.ts";
-import { idOf, textsOfCourse, originalExercises } from "../src/programs/study/stubs.ts";
+import { courseExercises } from "../src/judge/study/folders.ts";
+import { idOf, textsOfCourse, originalExercises } from "../src/judge/study/stubs.ts";
 
 const read = (folder: string, file: string): string => readFileSync(join(folder, file), "utf8");
 
@@ -54,7 +54,7 @@ function handOut(): void {
   }
   const lines = [...known].map(([file, ids]) => `${JSON.stringify(file)}: ${JSON.stringify(ids)}`).sort();
   writeFileSync(
-    new URL("../src/programs/study/released-stubs.json", import.meta.url),
+    new URL("../src/judge/study/released-stubs.json", import.meta.url),
     `{\n${lines.join(",\n")}\n}\n`,
   );
 }

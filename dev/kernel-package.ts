@@ -6,16 +6,16 @@ import { build } from "./build.ts";
 import { root } from "./places.ts";
 
 /** The kernel finds some of its files by their paths while it runs, so all of them count as imported. */
-const entries = ["dist/notebook/kernel/**/*.js", "dist/programs/cli/kernel-bin.js"];
+const entries = ["dist/kernel/**/*.js", "dist/kernel/commands/kernel-bin.js"];
 
 /** What no module imports. */
 const others = [
   "LICENSE",
   "dist/libraries/LICENSES.txt",
   "dist/node_modules/esbuild",
-  "dist/notebook/kernel/declarations",
+  "dist/kernel/declarations",
   // The types of what cells see begin in these.
-  "dist/notebook/kernel/**/*.d.ts",
+  "dist/kernel/**/*.d.ts",
 ];
 
 /** The files of `dist` that a module imports, at once or later. */

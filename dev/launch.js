@@ -7,10 +7,10 @@
 // All npm scripts start here. This file is plain JavaScript, because an old Node cannot load TypeScript.
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { ensureNewNode, runInstead, unavailableExitCode } from "../src/notebook/runtime/node.js";
+import { ensureNewNode, runInstead, unavailableExitCode } from "../src/platform/runtime/node.js";
 
 await ensureNewNode({ forChildren: true });
-const { findManifest, incompleteInstallation } = await import("../src/notebook/runtime/installation.ts");
+const { findManifest, incompleteInstallation } = await import("../src/platform/runtime/installation.ts");
 
 const problem =
   findManifest("rolldown") === undefined

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Plugin, Rolldown } from "vite";
-import { licenceComment, licenceNotices } from "../src/notebook/files/licences.ts";
-import { licenceFiles } from "../src/programs/lab/host/licence-files.ts";
+import { licenceComment, licenceNotices } from "../src/platform/files/licences.ts";
+import { licenceFiles } from "../src/lab/host/licence-files.ts";
 
 const root = join(import.meta.dirname, "..");
 

@@ -4,8 +4,8 @@
  */
 import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { packageFiles } from "../src/programs/cli/grade/pack.ts";
-import { rewriteLinks } from "../src/programs/cli/manual-links.ts";
+import { packageFiles } from "../src/grader/commands/grade/pack.ts";
+import { rewriteLinks } from "../src/jupyter/commands/jupyter/manual-links.ts";
 
 /** Rewrites the relative links of a page whose targets are not among the packed files and their folders. */
 export function withoutDeadLinks(page: string, text: string, packed: readonly string[]): string {

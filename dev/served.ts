@@ -5,8 +5,8 @@
 import { realpathSync, watch } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
-import { filesOf, readCourse } from "../src/programs/site/index.ts";
-import { startLab } from "../src/programs/lab/server/index.ts";
+import { filesOf, readCourse } from "../src/site/index.ts";
+import { startLab } from "../src/lab/server/index.ts";
 import { root, sitePath, type Ports } from "./places.ts";
 
 // Otherwise the processes that judge solutions and run cells would report their modules to their parents.

@@ -28,7 +28,7 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
       - run: npm ci
-      - run: node dist/programs/cli/bin.js run notebooks/02-single-decree.ipynb
+      - run: node dist/cli/bin.js run notebooks/02-single-decree.ipynb
       - run: npm test
         env:
           # Skips the tests whose program is missing, such as those of Linux's sandbox, instead of failing them.

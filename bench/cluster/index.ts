@@ -1,5 +1,5 @@
-import { startEtcd } from "../../src/programs/cluster/etcd/cluster.ts";
-import { startProtocolCluster } from "../../src/programs/cluster/protocol-cluster.ts";
+import { startEtcd } from "../../src/cluster/etcd/cluster.ts";
+import { startProtocolCluster } from "../../src/cluster/protocol-cluster.ts";
 import { median } from "../measure.ts";
 import { allOrFirst, sized } from "../size.ts";
 import { EtcdClient } from "./etcd-client.ts";

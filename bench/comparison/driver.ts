@@ -6,7 +6,7 @@ import {
   type JsonObject,
   type Kernel,
   type Message,
-} from "../../src/notebook/kernel/client/index.ts";
+} from "../../src/kernel/client/index.ts";
 import type { Peer } from "../kernel/peers.ts";
 import { within, type Station } from "../kernel/station.ts";
 

@@ -1,12 +1,12 @@
-import { right, stub, type Hostile } from "../../test/hostile/harness.ts";
-import { endless } from "../../test/hostile/submissions/endless.ts";
-import { escaping } from "../../test/hostile/submissions/escaping.ts";
-import { importing } from "../../test/hostile/submissions/importing.ts";
-import { impure } from "../../test/hostile/submissions/impure.ts";
-import { leaving } from "../../test/hostile/submissions/leaving.ts";
-import { lying } from "../../test/hostile/submissions/lying.ts";
-import { memory } from "../../test/hostile/submissions/memory.ts";
-import { unreadable } from "../../test/hostile/submissions/unreadable.ts";
+import { right, stub, type Hostile } from "../../test/grader/hostile/harness.ts";
+import { endless } from "../../test/grader/hostile/submissions/endless.ts";
+import { escaping } from "../../test/grader/hostile/submissions/escaping.ts";
+import { importing } from "../../test/grader/hostile/submissions/importing.ts";
+import { impure } from "../../test/grader/hostile/submissions/impure.ts";
+import { leaving } from "../../test/grader/hostile/submissions/leaving.ts";
+import { lying } from "../../test/grader/hostile/submissions/lying.ts";
+import { memory } from "../../test/grader/hostile/submissions/memory.ts";
+import { unreadable } from "../../test/grader/hostile/submissions/unreadable.ts";
 import { sized } from "../size.ts";
 
 export interface HandedIn {

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
-import { Graders, type Isolation } from "../../src/programs/grader/index.ts";
-import type { StartChild } from "../../src/programs/grader/linux/spawner.ts";
-import { seedFor, type Verdict } from "../../src/course/judge/index.ts";
-import { right } from "../../test/hostile/harness.ts";
+import { Graders, type Isolation } from "../../src/grader/index.ts";
+import type { StartChild } from "../../src/grader/linux/spawner.ts";
+import { seedFor, type Verdict } from "../../src/judge/core/index.ts";
+import { right } from "../../test/grader/hostile/harness.ts";
 import { formatSeconds, median } from "../measure.ts";
 import { sized } from "../size.ts";
 import { aClass } from "./class.ts";

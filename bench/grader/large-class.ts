@@ -6,9 +6,9 @@ import { join } from "node:path";
 import { isDeepStrictEqual, promisify } from "node:util";
 import { root } from "../../dev/places.ts";
 import { shellArgument } from "../../src/text/index.ts";
-import { processTree } from "../../test/e2e/bad-steps/table.ts";
-import { program } from "../../test/e2e/program.ts";
-import { writeFiles, zip } from "../../test/programs/grader/fixtures.ts";
+import { processTree } from "../../test/cli/e2e/bad-steps/table.ts";
+import { program } from "../../test/support/program.ts";
+import { writeFiles, zip } from "../../test/grader/fixtures.ts";
 import { formatSeconds } from "../measure.ts";
 import { sized } from "../size.ts";
 

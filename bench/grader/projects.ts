@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
-import { isPass } from "../../src/course/judge/index.ts";
-import { Graders } from "../../src/programs/grader/index.ts";
+import { isPass } from "../../src/judge/core/index.ts";
+import { Graders } from "../../src/grader/index.ts";
 import { formatSeconds } from "../measure.ts";
 import { sized } from "../size.ts";
 
@@ -9,7 +9,7 @@ const jobs = 2;
 const classSize = 200;
 
 /** A Multi-Paxos and a Raft, which the students submit in turn. */
-const designs = [`solutions/${exercise}/${exercise}.ts`, "test/course/projects/solutions/raft.ts"].map(
+const designs = [`solutions/${exercise}/${exercise}.ts`, "test/tools/projects/solutions/raft.ts"].map(
   (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8"),
 );
 

@@ -1,7 +1,7 @@
-import { compareClass, type AuthoredProgram } from "../../src/programs/grader/class/similarity.ts";
-import { givenTexts } from "../../src/programs/study/reference-solutions.ts";
+import { compareClass, type AuthoredProgram } from "../../src/grader/class/similarity.ts";
+import { givenTexts } from "../../src/judge/study/reference-solutions.ts";
 import { createRandom } from "../../src/protocols/core/index.ts";
-import { honestSolutions } from "../../test/programs/grader/similarity/programs.ts";
+import { honestSolutions } from "../../test/grader/similarity/programs.ts";
 import { formatSeconds, secondsFor } from "../measure.ts";
 import { allOrFirst, sized } from "../size.ts";
 

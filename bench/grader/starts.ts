@@ -1,8 +1,8 @@
 import { read } from "node:fs";
 import { promisify } from "node:util";
-import { runnerScript } from "../../src/programs/grader/inside/bundle.ts";
-import { defaultLimits } from "../../src/programs/grader/limits.ts";
-import { Spawner, type StartChild } from "../../src/programs/grader/linux/spawner.ts";
+import { runnerScript } from "../../src/grader/inside/bundle.ts";
+import { defaultLimits } from "../../src/judge/submission/limits.ts";
+import { Spawner, type StartChild } from "../../src/grader/linux/spawner.ts";
 
 const spawner = new Spawner();
 const script = await runnerScript();

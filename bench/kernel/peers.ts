@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { installPeers, peers } from "../../test/peers/index.ts";
-import { findKernelSpec, ownSpec, type KernelSpec } from "../../src/notebook/kernel/client/index.ts";
+import { installPeers, peers } from "../../test/support/peers/index.ts";
+import { findKernelSpec, ownSpec, type KernelSpec } from "../../src/kernel/client/index.ts";
 
 /** A kernel to compare. */
 export interface Peer {
@@ -17,7 +17,7 @@ const withExtension = (name: string): string => `./${name}.ts`;
 
 /** This project's kernel as it is shipped, from `dist`. */
 export function ours(): Peer {
-  const main = fileURLToPath(new URL("../../dist/notebook/kernel/main.js", import.meta.url));
+  const main = fileURLToPath(new URL("../../dist/kernel/main.js", import.meta.url));
   if (!existsSync(main)) throw new Error("Our kernel is not built yet: run `npm run build` first.");
   const spec = { ...ownSpec(), argv: [process.execPath, main, "{connection_file}"] };
   const { version } = manifestOf(join(import.meta.dirname, "../../package.json"));

@@ -1,4 +1,4 @@
-import { KernelDiedError } from "../../src/notebook/kernel/client/index.ts";
+import { KernelDiedError } from "../../src/kernel/client/index.ts";
 import { median } from "../measure.ts";
 import { sized } from "../size.ts";
 import type { Measure, Reading } from "./measures.ts";

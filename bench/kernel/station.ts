@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { startKernel, type Kernel, type Message } from "../../src/notebook/kernel/client/index.ts";
+import { startKernel, type Kernel, type Message } from "../../src/kernel/client/index.ts";
 import type { Peer } from "./peers.ts";
 
 /** A running kernel in a folder of its own, with this repository's packages. */

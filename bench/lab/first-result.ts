@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Browser } from "playwright-core";
-import { labLink } from "../../test/e2e/browser.ts";
+import { labLink } from "../../test/support/browser.ts";
 import { formatSeconds, median } from "../measure.ts";
 import { sized } from "../size.ts";
 import { startedLab } from "./started-lab.ts";

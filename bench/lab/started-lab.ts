@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 
-const command = join(import.meta.dirname, "../../dist/programs/cli/bin.js");
+const command = join(import.meta.dirname, "../../dist/cli/bin.js");
 
 export interface StartedLab extends AsyncDisposable {
   readonly address: string;

@@ -1,7 +1,7 @@
 import type { Browser, Page } from "playwright-core";
-import { startLab } from "../../src/programs/lab/server/index.ts";
-import { labLink } from "../../test/e2e/browser.ts";
-import { LessonOnPage } from "../../test/e2e/lab/lab-page.ts";
+import { startLab } from "../../src/lab/server/index.ts";
+import { labLink } from "../../test/support/browser.ts";
+import { LessonOnPage } from "../../test/lab/e2e/local/lab-page.ts";
 import { formatSeconds } from "../measure.ts";
 import { painted, ProcessorTime } from "./processor-time.ts";
 

@@ -2,9 +2,9 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { parseNotebook } from "../../src/notebook/ipynb/index.ts";
-import { program } from "../../test/e2e/program.ts";
-import { SiteVisit } from "../../test/e2e/site/site-visit.ts";
+import { parseNotebook } from "../../src/kernel/ipynb/index.ts";
+import { program } from "../../test/support/program.ts";
+import { SiteVisit } from "../../test/site/e2e/site-visit.ts";
 import { formatSeconds, median } from "../measure.ts";
 import { sized } from "../size.ts";
 

@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { modelNamed, registerPaxos } from "../../src/course/verify/index.ts";
+import { modelNamed, registerPaxos } from "../../src/tools/verify/index.ts";
 import { formatCount, formatSeconds } from "../measure.ts";
 import { sized } from "../size.ts";
 import { searchWith } from "../threads.ts";

@@ -3,11 +3,11 @@ import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { root } from "../../dev/places.ts";
-import { subjectNamed } from "../../src/course/verify/index.ts";
+import { subjectNamed } from "../../src/tools/verify/index.ts";
 import { explore } from "../../src/engine/check/index.ts";
 import { families } from "../../src/protocols/models.ts";
-import { plantedBugs } from "../../test/mutants/own-protocols/bank.ts";
-import { brokenModels, correctModels, largeModels } from "../../test/mutants/plain/models.ts";
+import { plantedBugs } from "../../test/engine/mutants/own-protocols/bank.ts";
+import { brokenModels, correctModels, largeModels } from "../../test/engine/mutants/plain/models.ts";
 import { formatSeconds } from "../measure.ts";
 import { buildRelease } from "../release.ts";
 import { allOrFirst, sized } from "../size.ts";

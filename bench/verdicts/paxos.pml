@@ -1,5 +1,5 @@
 /*
- * The Paxos of test/mutants/plain on three nodes, one of which may crash and restart, also in the middle of a step.
+ * The Paxos of test/engine/mutants/plain on three nodes, one of which may crash and restart, also in the middle of a step.
  *
  * Node p proposes the value p + 1 in ballot p + 1, and node 1 does so only if BALLOTS is 3. A proposal is 4 * ballot + value, or 0
  * for none. Every message is sent at most once, so it is a variable that is 0 unless the message is in flight. As in our checker, a

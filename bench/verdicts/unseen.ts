@@ -1,5 +1,5 @@
 // Seven protocols that a language model wrote without tuning them to the checker. Each reads its size and its bug from the environment.
-import type { AnyModel } from "../../src/course/verify/index.ts";
+import type { AnyModel } from "../../src/tools/verify/index.ts";
 import type { Symmetry } from "../../src/protocols/core/index.ts";
 
 const load =

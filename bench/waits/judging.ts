@@ -4,7 +4,7 @@ import { appendFileSync, copyFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
-import { ownSpec, startKernel } from "../../src/notebook/kernel/client/index.ts";
+import { ownSpec, startKernel } from "../../src/kernel/client/index.ts";
 import { shellArgument } from "../../src/text/index.ts";
 import { run } from "../kernel/station.ts";
 
@@ -14,7 +14,7 @@ export type Wait = (
   work: string,
 ) => Promise<AsyncDisposable & { seconds(): Promise<number> }>;
 
-const programOf = (checkout: string): string => join(checkout, "dist/programs/cli/bin.js");
+const programOf = (checkout: string): string => join(checkout, "dist/cli/bin.js");
 
 const paxoslab = async (checkout: string, work: string, ...args: readonly string[]) =>
   promisify(execFile)(process.execPath, [programOf(checkout), ...args], {
@@ -140,7 +140,7 @@ export const inNotebook =
   (slug: string): Wait =>
   async (checkout, work) => {
     const edit = await solve(checkout, work, slug);
-    const argv = [process.execPath, join(checkout, "dist/notebook/kernel/main.js"), "{connection_file}"];
+    const argv = [process.execPath, join(checkout, "dist/kernel/main.js"), "{connection_file}"];
     const kernel = await startKernel({ ...ownSpec(), argv, env: { PAXOSLAB_WORK: work } }, { cwd: checkout });
     const check = async (): Promise<number> => {
       const { status, messages, ms } = await run(

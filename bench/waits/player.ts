@@ -1,11 +1,11 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import type * as html from "../../src/course/figures/playback/html.ts";
-import type * as players from "../../src/course/player/index.ts";
+import type * as html from "../../src/figures/playback/html.ts";
+import type * as players from "../../src/figures/player/index.ts";
 import type * as scenarios from "../../src/course/scenarios/index.ts";
 import { milliseconds } from "../../src/protocols/core/index.ts";
-import { launchBrowser } from "../../test/e2e/browser.ts";
+import { launchBrowser } from "../../test/support/browser.ts";
 import { painted, ProcessorTime } from "../lab/processor-time.ts";
 import { sized } from "../size.ts";
 import type { Wait } from "./judging.ts";

@@ -1,4 +1,4 @@
-import type { InstructorView, InstructorCommand } from "../../src/programs/lab/host/room.ts";
+import type { InstructorView, InstructorCommand } from "../../src/lab/host/room.ts";
 import { ask, pause } from "./room-client.ts";
 import type { RunningRoom } from "./running-room.ts";
 

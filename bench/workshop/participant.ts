@@ -1,9 +1,4 @@
-import type {
-  ParticipantAction,
-  Joined,
-  SequencedAction,
-  RoomView,
-} from "../../src/programs/lab/host/room.ts";
+import type { ParticipantAction, Joined, SequencedAction, RoomView } from "../../src/lab/host/room.ts";
 import { ask, pause, type Method } from "./room-client.ts";
 import type { RunningRoom } from "./running-room.ts";
 

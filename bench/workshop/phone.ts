@@ -1,6 +1,6 @@
 import type { Answer, Reply } from "../../src/course/evening/moves.ts";
 import type { NodeView } from "../../src/course/evening/views.ts";
-import type { GameUpdate, Joined, RoomView } from "../../src/programs/lab/host/room.ts";
+import type { GameUpdate, Joined, RoomView } from "../../src/lab/host/room.ts";
 import { ask, pause, type Method } from "./room-client.ts";
 import type { RunningRoom } from "./running-room.ts";
 

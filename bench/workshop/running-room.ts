@@ -15,7 +15,7 @@ export interface RunningRoom {
   kill(): void;
 }
 
-const command = join(import.meta.dirname, "../../dist/programs/cli/bin.js");
+const command = join(import.meta.dirname, "../../dist/cli/bin.js");
 
 export async function startRoom(
   data: string,

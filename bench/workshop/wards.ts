@@ -3,7 +3,7 @@ import { loadavg, tmpdir } from "node:os";
 import { join } from "node:path";
 import { openGame } from "../../src/course/evening/saved.ts";
 import type { BoardView } from "../../src/course/evening/views.ts";
-import type { GameUpdate } from "../../src/programs/lab/host/room.ts";
+import type { GameUpdate } from "../../src/lab/host/room.ts";
 import { answerByProtocol } from "../../test/course/evening/by-the-card.ts";
 import { sized } from "../size.ts";
 import { SimulatedPhone, type Habit } from "./phone.ts";

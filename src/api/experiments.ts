@@ -38,9 +38,9 @@ export {
   type SweepOptions,
   type Value,
   type Widened,
-} from "../course/experiments/index.ts";
+} from "../experiments/sweeps/index.ts";
 
 // Used by the course
-export { batchSize, viewChangeCost } from "../course/experiments/index.ts";
+export { batchSize, viewChangeCost } from "../experiments/sweeps/index.ts";
 
 export * from "./compat/experiments.ts";

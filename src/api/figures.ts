@@ -55,7 +55,7 @@ export {
   voteSheet,
   type VoteSheetOptions,
   type Words,
-} from "../course/figures/index.ts";
+} from "../figures/index.ts";
 
 // Used by the course
 export {
@@ -67,6 +67,6 @@ export {
   fastPaxosLabels,
   pbftLabels,
   raftLogTerms,
-} from "../course/figures/index.ts";
+} from "../figures/index.ts";
 
 export * from "./compat/figures.ts";

@@ -1,5 +1,5 @@
 // Supported
-export { player, type PlayerOptions, type PlayerView } from "../course/player/index.ts";
+export { player, type PlayerOptions, type PlayerView } from "../figures/player/index.ts";
 export type { KeyMoment, Moment, OtherStep, Turn } from "../course/scenarios/index.ts";
 
 export * from "./compat/player.ts";

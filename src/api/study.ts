@@ -1,5 +1,5 @@
 // Supported
-export type { CourseCase, CourseExercise, FunctionVerdict, OwnFunctions } from "../course/judge/index.ts";
+export type { CourseCase, CourseExercise, FunctionVerdict, OwnFunctions } from "../judge/core/index.ts";
 export {
   assertPasses,
   check,
@@ -7,9 +7,9 @@ export {
   type CheckOptions,
   ownModule,
   type OwnModule,
-} from "../programs/study/index.ts";
+} from "../judge/study/index.ts";
 
 // Used by the course
-export { ownLedger } from "../programs/study/index.ts";
+export { ownLedger } from "../judge/study/index.ts";
 
 export * from "./compat/study.ts";

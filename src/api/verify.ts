@@ -25,7 +25,7 @@ export {
   type VerifyOptions,
   verifyVersions,
   type VersionResults,
-} from "../course/verify/index.ts";
+} from "../tools/verify/index.ts";
 export { problemIn as describeViolation } from "../engine/sim/index.ts";
 export type { AnyModel, KnobName, Settings } from "../protocols/core/index.ts";
 export { type FastBounds, fastPaxosModel } from "../protocols/fast-paxos/index.ts";
@@ -41,7 +41,7 @@ export {
   paxosHarness,
   pbftHarness,
 } from "../course/listings/index.ts";
-export { verifyInStages } from "../course/verify/index.ts";
+export { verifyInStages } from "../tools/verify/index.ts";
 export { shortLogModel } from "../protocols/multi-paxos/index.ts";
 export { duelModel, oneAcceptorModel, separateRoles } from "../protocols/single-decree/index.ts";
 

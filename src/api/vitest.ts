@@ -1,4 +1,4 @@
-import "../course/vitest/index.ts";
+import "../tools/vitest/index.ts";
 
 // Supported
-export type { ToHoldOptions } from "../course/vitest/index.ts";
+export type { ToHoldOptions } from "../tools/vitest/index.ts";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import ts from "typescript-5";
-import { entryFiles } from "../source-of.ts";
+import { entryFiles } from "../support/source-of.ts";
 
 export const headings = ["Supported", "Used by the course", "Deprecated", "Internal"] as const;
 

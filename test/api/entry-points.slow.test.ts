@@ -2,8 +2,8 @@ import { globSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import ts from "typescript-5";
 import { describe, expect, it } from "vitest";
-import { readNotebook } from "../../src/notebook/ipynb/index.ts";
-import { entryFiles } from "../source-of.ts";
+import { readNotebook } from "../../src/kernel/ipynb/index.ts";
+import { entryFiles } from "../support/source-of.ts";
 import { isRepeat, listed } from "./entry-file.ts";
 import { isInternalField, mentionedBy, resolveExports, root, serviceFor } from "./program.ts";
 

@@ -2,10 +2,10 @@ import { execFileSync } from "node:child_process";
 import { cp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { courseExercises } from "../../src/programs/study/folders.ts";
-import { isOfCourse } from "../../src/programs/study/stubs.ts";
+import { courseExercises } from "../../src/judge/study/folders.ts";
+import { isOfCourse } from "../../src/judge/study/stubs.ts";
 import { layAside } from "../../dev/exercises.ts";
-import { folderOfTest } from "../folders.ts";
+import { folderOfTest } from "../support/folders.ts";
 
 it("layAside takes the original stub from git if a solution was committed over it", async () => {
   const fork = folderOfTest();

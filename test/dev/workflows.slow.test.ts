@@ -4,8 +4,8 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { root } from "../../dev/places.ts";
-import { actions } from "../../src/programs/cli/grade/templates.ts";
-import { skipping } from "../needs.ts";
+import { actions } from "../../src/grader/commands/grade/templates.ts";
+import { skipping } from "../support/needs.ts";
 
 const bin = join(homedir(), ".cache/paxoslab/actionlint/bin");
 const whyNot = existsSync(bin)

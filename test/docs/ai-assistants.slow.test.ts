@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { inTurn } from "../turns.ts";
+import { inTurn } from "../support/turns.ts";
 import { blocksIn, textOf } from "./guide.ts";
 import { commandsIn, expectOutput } from "./transcript.ts";
 

@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
-import { catalogue, sweepHere } from "../../src/course/experiments/index.ts";
+import { catalogue, sweepHere } from "../../src/experiments/sweeps/index.ts";
 import { bmcStaleRead } from "../../src/course/scenarios/index.ts";
 
 const page = await readFile(new URL("../../docs/alarms.md", import.meta.url), "utf8");

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { loadModel } from "../../src/programs/protocol-file/exported-model.ts";
+import { loadModel } from "../../src/tools/protocol-file/exported-model.ts";
 import type { ProtocolTypes } from "../../src/protocols/core/index.ts";
 import {
   families,
@@ -12,13 +12,13 @@ import {
   resolveSettings,
   verify,
   type VerificationResult,
-} from "../../src/course/verify/index.ts";
-import { boardPlayback } from "../../src/course/board/playback.ts";
-import { runOf } from "../../src/course/board/run.ts";
-import { displayOf } from "../../src/course/figures/index.ts";
+} from "../../src/tools/verify/index.ts";
+import { boardPlayback } from "../../src/tools/board/playback.ts";
+import { runOf } from "../../src/tools/board/run.ts";
+import { displayOf } from "../../src/figures/index.ts";
 import { explorer, messageSetExplorer } from "../../src/engine/check/index.ts";
-import { verifyExitCode } from "../../src/programs/cli/exit-codes.ts";
-import { inTurn } from "../turns.ts";
+import { verifyExitCode } from "../../src/platform/command/exit-codes.ts";
+import { inTurn } from "../support/turns.ts";
 
 const page = await readFile(new URL("../../docs/checker.md", import.meta.url), "utf8");
 const modelling = await readFile(new URL("../../docs/modelling.md", import.meta.url), "utf8");

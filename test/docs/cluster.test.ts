@@ -2,11 +2,11 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { headline, verify } from "../../src/course/verify/index.ts";
+import { headline, verify } from "../../src/tools/verify/index.ts";
 import { simulate } from "../../src/engine/sim/index.ts";
 import { seconds } from "../../src/protocols/core/index.ts";
-import { loadModel } from "../../src/programs/protocol-file/exported-model.ts";
-import { loadProtocol, services } from "../../src/programs/cluster/node/load-protocol.ts";
+import { loadModel } from "../../src/tools/protocol-file/exported-model.ts";
+import { loadProtocol, services } from "../../src/cluster/node/load-protocol.ts";
 
 const example = async (name: string): Promise<string> =>
   readFile(new URL(`../../docs/examples/${name}`, import.meta.url), "utf8");

@@ -2,9 +2,9 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, it } from "vitest";
-import { exampleRuns, verify } from "../../src/course/verify/index.ts";
+import { exampleRuns, verify } from "../../src/tools/verify/index.ts";
 import { rollCallFamily, rollCallModel } from "./roll-call/model.ts";
-import { folderOfTest } from "../folders.ts";
+import { folderOfTest } from "../support/folders.ts";
 
 // The protocol of "Add a protocol" in docs/contributing.md.
 

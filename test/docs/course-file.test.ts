@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { loadExercise } from "../../src/course/judge/index.ts";
-import { weigherFor } from "../../src/programs/grader/course/checks.ts";
-import { readCourse } from "../../src/programs/grader/course/course.ts";
+import { loadExercise } from "../../src/judge/core/index.ts";
+import { weigherFor } from "../../src/grader/course/checks.ts";
+import { readCourse } from "../../src/grader/course/course.ts";
 import { blocksIn, textOf } from "./guide.ts";
 
 const page = "docs/reference/course-file.md";

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { inTurn } from "../turns.ts";
+import { inTurn } from "../support/turns.ts";
 import { commandsIn, expectOutput } from "./transcript.ts";
 
 it("the commands of docs/experiments.md print what it shows", ({ onTestFinished }) => {

@@ -2,9 +2,9 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { sweepHere } from "../../src/course/experiments/index.ts";
-import { load } from "../../src/programs/cli/experiment/load.ts";
-import { sourceOf } from "../source-of.ts";
+import { sweepHere } from "../../src/experiments/sweeps/index.ts";
+import { load } from "../../src/experiments/commands/experiment/load.ts";
+import { sourceOf } from "../support/source-of.ts";
 
 const page = await readFile(new URL("../../docs/experiments.md", import.meta.url), "utf8");
 

@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { typeErrorsIn } from "../../src/programs/cli/type-errors.ts";
+import { typeErrorsIn } from "../../src/tools/protocol-file/type-errors.ts";
 import { applyDiffs, blocksIn, newProject, runVitest, textOf } from "./guide.ts";
 import { commandsIn, expectOutput } from "./transcript.ts";
 

@@ -11,9 +11,9 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { program } from "../e2e/program.ts";
-import { needs } from "../needs.ts";
-import { whyNoBubblewrap } from "../programs/grader/bubblewrap.ts";
+import { program } from "../support/program.ts";
+import { needs } from "../support/needs.ts";
+import { whyNoBubblewrap } from "../grader/bubblewrap.ts";
 import { blocksIn } from "./guide.ts";
 import { expectExcerpt } from "./transcript.ts";
 

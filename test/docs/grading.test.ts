@@ -1,8 +1,8 @@
 import { readFile } from "node:fs/promises";
 import { Command } from "commander";
 import { describe, expect, it } from "vitest";
-import { addGradeCommand } from "../../src/programs/cli/grade.ts";
-import { formats, defaultLimits } from "../../src/programs/grader/index.ts";
+import { addGradeCommand } from "../../src/grader/commands/grade.ts";
+import { formats, defaultLimits } from "../../src/grader/index.ts";
 
 const read = async (name: string): Promise<string> =>
   readFile(new URL(`../../docs/${name}.md`, import.meta.url), "utf8");

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { fileLimits, formatMegabytes } from "../../src/notebook/files/limits.ts";
+import { fileLimits, formatMegabytes } from "../../src/platform/files/limits.ts";
 
 const root = join(import.meta.dirname, "../..");
 const textOf = (path: string): string => readFileSync(join(root, path), "utf8");
@@ -21,7 +21,7 @@ it("docs/limits.md states the size limit of every kind of file", () => {
   expect(stated).toEqual(Object.values(fileLimits).map(({ kind, bytes }) => [kind, formatMegabytes(bytes)]));
 });
 
-/** The modules that may read without `readBytes` and its relatives in src/notebook/files, by the reason. */
+/** The modules that may read without `readBytes` and its relatives in src/platform/files, by the reason. */
 const exceptions: Readonly<Record<string, readonly string[]>> = {
   "They implement the limits.": [
     "notebook/files/read-sync.ts",

@@ -4,7 +4,12 @@ import { expect, it } from "vitest";
 
 const root = join(import.meta.dirname, "../..");
 const pages = globSync(
-  ["*.md", "{docs,bench,src,exercises}/**/*.md", "packages/kernel/README.md", "test/mutants/README.md"],
+  [
+    "*.md",
+    "{docs,bench,src,exercises}/**/*.md",
+    "packages/kernel/README.md",
+    "test/engine/mutants/README.md",
+  ],
   { cwd: root },
 );
 

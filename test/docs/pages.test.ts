@@ -9,12 +9,12 @@ import {
   lessonsOnPath,
   totalMinutes,
   availablePaths,
-} from "../../src/programs/lab/shared/paths.ts";
-import { describeLesson } from "../../src/programs/lab/shared/course-texts.ts";
-import { prepareForLearners, readNotebook } from "../../src/notebook/ipynb/index.ts";
-import { catalogue } from "../../src/course/judge/index.ts";
-import type { PlannedStep } from "../../src/programs/lab/host/room.ts";
-import { coursePlan, planNames } from "../programs/workshop/course.ts";
+} from "../../src/lab/shared/paths.ts";
+import { describeLesson } from "../../src/lab/shared/course-texts.ts";
+import { prepareForLearners, readNotebook } from "../../src/kernel/ipynb/index.ts";
+import { catalogue } from "../../src/judge/core/index.ts";
+import type { PlannedStep } from "../../src/lab/host/room.ts";
+import { coursePlan, planNames } from "../workshop/course.ts";
 
 /** As a folder lists them. */
 const byName = (a: string, b: string): number => (a < b ? -1 : Number(a > b));

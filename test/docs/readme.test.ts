@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { written } from "../notebook/lessons/lessons.ts";
+import { written } from "../lessons/lessons.ts";
 import { blocksIn } from "./guide.ts";
 
 const { cells } = written.find(({ slug }) => slug === "02-single-decree")!.notebook;

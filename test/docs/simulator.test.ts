@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { expect, it, vi } from "vitest";
 import * as core from "../../src/api/core.ts";
 import * as figures from "../../src/api/figures.ts";
-import { player } from "../../src/course/player/index.ts";
+import { player } from "../../src/figures/player/index.ts";
 import * as paxos from "../../src/api/protocols/single-decree.ts";
 import * as scenarios from "../../src/api/scenarios.ts";
 import * as sim from "../../src/api/sim.ts";

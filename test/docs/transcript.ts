@@ -30,15 +30,11 @@ export function expectOutput(
   cwd: string,
   env: NodeJS.ProcessEnv = {},
 ): number | null {
-  const { stdout, stderr, status } = spawnSync(
-    process.execPath,
-    [join(root, "dist/programs/cli/bin.js"), ...args],
-    {
-      cwd,
-      encoding: "utf8",
-      env: { ...process.env, NO_COLOR: "1", ...env },
-    },
-  );
+  const { stdout, stderr, status } = spawnSync(process.execPath, [join(root, "dist/cli/bin.js"), ...args], {
+    cwd,
+    encoding: "utf8",
+    env: { ...process.env, NO_COLOR: "1", ...env },
+  });
   expectExcerpt(stdout + stderr, output);
   return status;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { explore, type Model } from "../../src/engine/check/index.ts";
 import type { TwoPhaseCommit } from "../../src/protocols/two-phase-commit/index.ts";
-import { duelModel, electionModel, modelNamed, playIn } from "../../src/course/verify/index.ts";
+import { duelModel, electionModel, modelNamed, playIn } from "../../src/tools/verify/index.ts";
 
 describe("two Paxos proposers", () => {
   it("livelock with ever higher ballots if their timeouts are too short", () => {

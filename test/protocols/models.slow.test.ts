@@ -1,5 +1,5 @@
 import { it } from "vitest";
-import { modelNamed, type Settings } from "../../src/course/verify/index.ts";
+import { modelNamed, type Settings } from "../../src/tools/verify/index.ts";
 import { expectHolds } from "./explored.ts";
 
 /** Smaller than usual: docs/checker.md has the numbers for what `paxoslab verify NAME` goes through. */

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { asStorms, paxosCommitModel, type PaxosCommitBounds } from "../../src/course/verify/index.ts";
+import { asStorms, paxosCommitModel, type PaxosCommitBounds } from "../../src/tools/verify/index.ts";
 import { swarm } from "../../src/engine/sim/index.ts";
 import type { Effect, Protocol } from "../../src/protocols/core/index.ts";
 import type { PaxosCommit } from "../../src/protocols/paxos-commit/index.ts";
-import { Logbook, sends } from "../conformance/sightings.ts";
+import { Logbook, sends } from "./conformance/sightings.ts";
 import { expectBroken, expectHolds } from "./explored.ts";
 
 type V = PaxosCommit<string>;

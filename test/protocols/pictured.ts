@@ -1,8 +1,8 @@
-import { levelNumbered } from "../../src/course/board/levels/catalogue.ts";
-import { boardPlayback, refusalIn } from "../../src/course/board/playback.ts";
-import { metersOf } from "../../src/course/board/meters.ts";
+import { levelNumbered } from "../../src/course/levels/catalogue.ts";
+import { boardPlayback, refusalIn } from "../../src/tools/board/playback.ts";
+import { metersOf } from "../../src/tools/board/meters.ts";
 import { namesOf } from "../../src/protocols/core/index.ts";
-import { play, type WrittenMove } from "../course/board/solutions.ts";
+import { play, type WrittenMove } from "../course/levels/solutions.ts";
 
 export const [B, K, A] = ["Bandra", "Kurla", "Andheri"] as const;
 

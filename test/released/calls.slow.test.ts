@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
-import { globIn } from "../glob.ts";
-import { sourceOf } from "../source-of.ts";
+import { globIn } from "../support/glob.ts";
+import { sourceOf } from "../support/source-of.ts";
 import { parse, results } from "./calls.ts";
 
 /**

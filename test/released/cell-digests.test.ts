@@ -2,9 +2,9 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, it } from "vitest";
-import { byCells } from "../../src/programs/cli/jupyter/by-cells.ts";
-import { updateUntouched } from "../../src/programs/study/stubs.ts";
-import { folderOfTest } from "../folders.ts";
+import { byCells } from "../../src/jupyter/commands/jupyter/by-cells.ts";
+import { updateUntouched } from "../../src/judge/study/stubs.ts";
+import { folderOfTest } from "../support/folders.ts";
 import { unpackSamples } from "./samples.ts";
 
 const edited = "00-welcome.ipynb";

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { openGame } from "../../src/course/evening/saved.ts";
-import { folderOfTest } from "../folders.ts";
+import { folderOfTest } from "../support/folders.ts";
 import { outcomeOf } from "./evening-outcome.ts";
 import { unpackSamples } from "./samples.ts";
 

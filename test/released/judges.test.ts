@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { projects } from "../../src/course/projects/index.ts";
+import { projects } from "../../src/tools/projects/index.ts";
 import { releasedRuns, runsOf } from "./scripted-runs.ts";
 
 it("the judges of the projects still have every scripted run of every release", () => {

@@ -3,11 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { readNotebook, writeNotebook, type Cell, type Notebook } from "../../src/notebook/ipynb/index.ts";
-import { Catalogue } from "../../src/programs/lab/server/lessons/catalogue.ts";
-import { lessonCells, ourMetadata } from "../../src/programs/lab/shared/cells.ts";
-import { CopiesOnDisk } from "../../src/programs/lab/server/work-folder.ts";
-import { WorkingCopies } from "../../src/programs/lab/shared/working-copies.ts";
+import { readNotebook, writeNotebook, type Cell, type Notebook } from "../../src/kernel/ipynb/index.ts";
+import { Catalogue } from "../../src/lab/server/lessons/catalogue.ts";
+import { lessonCells, ourMetadata } from "../../src/lab/shared/cells.ts";
+import { CopiesOnDisk } from "../../src/lab/server/work-folder.ts";
+import { WorkingCopies } from "../../src/lab/shared/working-copies.ts";
 
 /**
  * Copies as released versions of the lab have stored them: lesson 07 of the first release, with a run, code and a cell of

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { levelNumbered, runOf } from "../../src/course/board/index.ts";
-import { take } from "../../src/course/board/run.ts";
+import { levelNumbered, runOf } from "../../src/tools/board/index.ts";
+import { take } from "../../src/tools/board/run.ts";
 import { isWithin, successors } from "../../src/engine/check/index.ts";
 import { createRandom, dataKey } from "../../src/protocols/core/index.ts";
 import * as released from "./paxos-levels.ts";

@@ -6,12 +6,7 @@ import {
   type Roles,
   type SingleDecree,
 } from "../../src/protocols/single-decree/index.ts";
-import {
-  afterOpening,
-  withEffects,
-  type OpeningMove,
-  type Puzzle,
-} from "../../src/course/board/levels/puzzle.ts";
+import { afterOpening, withEffects, type OpeningMove, type Puzzle } from "../../src/course/levels/puzzle.ts";
 
 type V = SingleDecree<string>;
 

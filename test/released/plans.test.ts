@@ -2,11 +2,11 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, it } from "vitest";
 import { parse } from "yaml";
-import { catalogue } from "../../src/course/judge/index.ts";
-import { questionsIn, readPlan } from "../../src/programs/workshop/plan.ts";
-import { questionKey } from "../../src/programs/workshop/room/state.ts";
-import { folderOfSuite } from "../folders.ts";
-import { lessonsOfCourse } from "../programs/workshop/course.ts";
+import { catalogue } from "../../src/judge/core/index.ts";
+import { questionsIn, readPlan } from "../../src/workshop/plan.ts";
+import { questionKey } from "../../src/workshop/room/state.ts";
+import { folderOfSuite } from "../support/folders.ts";
+import { lessonsOfCourse } from "../workshop/course.ts";
 import { unpackSamples } from "./samples.ts";
 
 const folder = folderOfSuite();

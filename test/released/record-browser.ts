@@ -2,9 +2,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { solutions } from "../course/board/solutions.ts";
-import { playOn } from "../e2e/board.ts";
-import { RepairOnPage, rightCards } from "../e2e/opening.ts";
+import { solutions } from "../course/levels/solutions.ts";
+import { playOn } from "../lab/e2e/board.ts";
+import { RepairOnPage, rightCards } from "../lab/e2e/opening.ts";
 
 export type BrowserSample = Readonly<
   Record<"localStorage" | "sessionStorage", Readonly<Record<string, string>>>

@@ -6,10 +6,10 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { parseNotebook } from "../../src/notebook/ipynb/index.ts";
-import { parseQuestionCell } from "../../src/programs/lab/shared/cells.ts";
-import { heirsOf, type RetiredQuestion } from "../../src/programs/workshop/plan-references.ts";
-import { lessonsOfCourse } from "../programs/workshop/course.ts";
+import { parseNotebook } from "../../src/kernel/ipynb/index.ts";
+import { parseQuestionCell } from "../../src/lab/shared/cells.ts";
+import { heirsOf, type RetiredQuestion } from "../../src/workshop/plan-references.ts";
+import { lessonsOfCourse } from "../workshop/course.ts";
 import { packSamples } from "./samples.ts";
 
 /** Oldest first, so that the last wording of a question wins. */
@@ -56,7 +56,7 @@ const retired = [...questions.values()].filter(({ lesson, id }) =>
   ),
 );
 writeFileSync(
-  new URL("../../src/programs/workshop/retired-questions.json", import.meta.url),
+  new URL("../../src/workshop/retired-questions.json", import.meta.url),
   `[\n${retired.map((question) => JSON.stringify(question)).join(",\n")}\n]\n`,
 );
 console.log(`${retired.length} of ${questions.size} released questions are retired.`);

@@ -4,10 +4,10 @@ import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Game } from "../../src/course/evening/evening.ts";
 import { gameKinds, presses, type Press } from "../../src/course/evening/moves.ts";
-import type * as Judge from "../../src/course/judge/index.ts";
-import type * as HandIn from "../../src/programs/grader/intake/hand-in.ts";
+import type * as Judge from "../../src/judge/core/index.ts";
+import type * as HandIn from "../../src/grader/intake/hand-in.ts";
 import { createRandom, nodes } from "../../src/protocols/core/index.ts";
-import { launchBrowser } from "../e2e/browser.ts";
+import { launchBrowser } from "../support/browser.ts";
 import { outcomeOf } from "./evening-outcome.ts";
 import type * as Month from "./month/outcome.ts";
 import { graded, run, type Place } from "./outputs/commands.ts";
@@ -54,7 +54,7 @@ const samples = [
 
 /** @param folder has the results of `observeOutputs` for the same release. */
 export async function recordSamples(release: string, root: string, folder: string): Promise<void> {
-  const place = { program: join(root, "dist/programs/cli/bin.js"), folder };
+  const place = { program: join(root, "dist/cli/bin.js"), folder };
   const sourceOf = async <Module>(path: string) =>
     (await import(pathToFileURL(join(root, "src", path)).href)) as Module;
 

@@ -13,7 +13,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import ts from "typescript-5";
-import { globIn } from "../glob.ts";
+import { globIn } from "../support/glob.ts";
 import { format, parse, results, type Call } from "./calls.ts";
 import { observeOutputs, recordOutputs } from "./outputs/observe.ts";
 import { recordSamples } from "./record-samples.ts";
@@ -110,7 +110,7 @@ if (folder !== undefined) {
   const scratch = mkdtempSync(join(tmpdir(), "release-"));
   recordOutputs(release, await observeOutputs(root, scratch));
   // Earlier releases lack several of the formats.
-  const hasAllFormats = existsSync(join(root, "src/course/board"));
+  const hasAllFormats = existsSync(join(root, "src/tools/board"));
   if (hasAllFormats && !hasSamples(release)) await recordSamples(release, root, scratch);
   rmSync(scratch, { recursive: true });
 }

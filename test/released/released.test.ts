@@ -7,8 +7,8 @@ import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Command } from "commander";
 import { describe, expect, it } from "vitest";
-import { sourceOf } from "../source-of.ts";
-import { newProgram } from "../../src/programs/cli/main.ts";
+import { sourceOf } from "../support/source-of.ts";
+import { newProgram } from "../../src/cli/main.ts";
 
 const entryPoints = globSync("**/*.ts", { cwd: join(import.meta.dirname, "exports") }).map((file) =>
   file.replaceAll("\\", "/").replace(/\.ts$/, ""),

@@ -4,7 +4,7 @@ import { gunzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { explorer, type SavedSearch } from "../../src/engine/check/index.ts";
 import { tokens } from "../engine/check/tokens.ts";
-import { oneScreen } from "../mutants/plain/one-screen.ts";
+import { oneScreen } from "../engine/mutants/plain/one-screen.ts";
 
 const searchesIn = (name: string) =>
   deserialize(

@@ -1,10 +1,10 @@
 /** Identifies the scripted runs of the projects' judges. `node dev/launch.js test/released/scripted-runs.ts` records today's. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { projects } from "../../src/course/projects/index.ts";
-import { parseLiteral } from "../../src/course/projects/literals.ts";
-import type { Project } from "../../src/course/projects/project.ts";
-import { textDigest } from "../../src/notebook/files/index.ts";
+import { projects } from "../../src/tools/projects/index.ts";
+import { parseLiteral } from "../../src/tools/projects/literals.ts";
+import type { Project } from "../../src/tools/projects/project.ts";
+import { textDigest } from "../../src/platform/files/index.ts";
 import { dataKey } from "../../src/protocols/core/index.ts";
 
 const file = join(import.meta.dirname, "stored/scripted-runs.txt");

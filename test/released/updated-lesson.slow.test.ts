@@ -2,11 +2,11 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, it } from "vitest";
-import { Catalogue } from "../../src/programs/lab/server/lessons/catalogue.ts";
-import { CopiesOnDisk } from "../../src/programs/lab/server/work-folder.ts";
-import { WorkingCopies } from "../../src/programs/lab/shared/working-copies.ts";
-import { folderOfTest } from "../folders.ts";
-import { needs, whyNoHistory } from "../needs.ts";
+import { Catalogue } from "../../src/lab/server/lessons/catalogue.ts";
+import { CopiesOnDisk } from "../../src/lab/server/work-folder.ts";
+import { WorkingCopies } from "../../src/lab/shared/working-copies.ts";
+import { folderOfTest } from "../support/folders.ts";
+import { needs, whyNoHistory } from "../support/needs.ts";
 import { writeReleased } from "./month/course.ts";
 import { unpackSamples } from "./samples.ts";
 

@@ -12,7 +12,7 @@ import {
   truncate,
   truncateToFit,
 } from "../../src/text/index.ts";
-import { needsPosix } from "../needs.ts";
+import { needsPosix } from "../support/needs.ts";
 
 it("formatList joins items without an Oxford comma", () => {
   const lists = [[], ["a"], ["a", "b"], ["a", "b", "c"]];

@@ -37,7 +37,7 @@ export {
   /** @internal */ type WalkReport,
   /** @internal */ Walks,
 } from "../../engine/check/index.ts";
-export { /** @internal */ exploreMessageSet } from "../../course/deprecated/check.ts";
+export { /** @internal */ exploreMessageSet } from "../deprecated/check.ts";
 export {
   /** @internal */ constraintOf,
   /** @internal */ faultsOf,

@@ -1,5 +1,5 @@
 // Deprecated
-export { /** @deprecated Use `runSweep`. */ sweepHere } from "../../course/experiments/index.ts";
+export { /** @deprecated Use `runSweep`. */ sweepHere } from "../../experiments/sweeps/index.ts";
 
 // Internal
 export {
@@ -31,10 +31,10 @@ export {
   /** @internal */ sweepStepwise,
   /** @internal */ thrifty,
   /** @internal */ wireBytes,
-} from "../../course/experiments/index.ts";
+} from "../../experiments/sweeps/index.ts";
 export {
   /** @internal */ littlesLaw,
   /** @internal */ saturation,
   /** @internal */ wireCosts,
-} from "../../course/deprecated/experiments/saturation.ts";
-export { /** @internal */ parseCsv } from "../../course/deprecated/experiments/parse-csv.ts";
+} from "../deprecated/experiments/saturation.ts";
+export { /** @internal */ parseCsv } from "../deprecated/experiments/parse-csv.ts";

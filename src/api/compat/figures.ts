@@ -9,26 +9,26 @@ export {
   /** @deprecated Use `raftLogTerms`. */ raftLogTerms as raftSpeech,
   /** @deprecated No supported replacement. */ withDisplay as showsItself,
   /** @deprecated No supported replacement. */ defaultLabels as usualWords,
-} from "../../course/figures/index.ts";
+} from "../../figures/index.ts";
 export {
   /** @deprecated No supported replacement. */ hotStuffLabels as hotStuffLook,
-} from "../../course/deprecated/figures/labels.ts";
+} from "../deprecated/figures/labels.ts";
 export type {
   /** @deprecated No supported replacement. */ ComparedRun as Trialled,
-} from "../../course/deprecated/figures/plotly/gap-timeline.ts";
+} from "../deprecated/figures/plotly/gap-timeline.ts";
 
 // Internal
 export {
   /** @internal */ latencyPercentiles,
   /** @internal */ messagesOverTime,
   /** @internal */ statesExplored,
-} from "../../course/deprecated/figures/charts.ts";
+} from "../deprecated/figures/charts.ts";
 export {
   /** @internal */ type StripOptions,
   /** @internal */ sweepMap,
   /** @internal */ type SweepMapOptions,
   /** @internal */ sweepStrip,
-} from "../../course/deprecated/figures/sweeps.ts";
+} from "../deprecated/charts.ts";
 export {
   /** @internal */ type AlarmTimelineOptions,
   /** @internal */ type BlockTreeOptions,
@@ -52,15 +52,15 @@ export {
   /** @internal */ spaceTimeHtml,
   /** @internal */ summary,
   /** @internal */ withDisplay,
-} from "../../course/figures/index.ts";
+} from "../../figures/index.ts";
 export {
   /** @internal */ availability,
   /** @internal */ type AvailabilityOptions,
-} from "../../course/deprecated/figures/plotly/availability.ts";
+} from "../deprecated/figures/plotly/availability.ts";
 export {
   /** @internal */ ballotLadder,
   /** @internal */ type LadderBallot,
-} from "../../course/deprecated/figures/ballot-ladder.ts";
+} from "../deprecated/figures/ballot-ladder.ts";
 export {
   /** @internal */ ballotTimeline,
   /** @internal */ decisionsByWard,
@@ -68,17 +68,17 @@ export {
   /** @internal */ decisionsOverTime,
   /** @internal */ votesByWard,
   /** @internal */ type VotesOptions,
-} from "../../course/deprecated/figures/plotly/ballots-and-votes.ts";
+} from "../deprecated/figures/plotly/ballots-and-votes.ts";
 export {
   /** @internal */ type ComparedRun,
   /** @internal */ gapTimeline,
   /** @internal */ type GapTimelineOptions,
-} from "../../course/deprecated/figures/plotly/gap-timeline.ts";
+} from "../deprecated/figures/plotly/gap-timeline.ts";
 export {
   /** @internal */ embedPlotlyAgain,
   /** @internal */ explorerHtml,
   /** @internal */ explorerText,
-} from "../../course/deprecated/figures/html.ts";
+} from "../deprecated/figures/html.ts";
 export {
   /** @internal */ hotStuffLabels,
   /** @internal */ multiPaxosLabels,
@@ -86,18 +86,18 @@ export {
   /** @internal */ viewstampedReplicationLabels,
   /** @internal */ zabLabels,
   /** @internal */ zabLogTerms,
-} from "../../course/deprecated/figures/labels.ts";
+} from "../deprecated/figures/labels.ts";
 export {
   /** @internal */ type MapOptions,
   /** @internal */ type MappedOutcome,
   /** @internal */ outcomeMap,
   /** @internal */ quorumIntersection,
-} from "../../course/deprecated/figures/plotly/maps.ts";
+} from "../deprecated/figures/plotly/maps.ts";
 export {
   /** @internal */ messagesPerCommand,
   /** @internal */ type Workload,
-} from "../../course/deprecated/figures/plotly/messages-per-command.ts";
-export type { /** @internal */ Explored } from "../../course/deprecated/verify.ts";
+} from "../deprecated/figures/plotly/messages-per-command.ts";
+export type { /** @internal */ Explored } from "../deprecated/verify.ts";
 export {
   /** @internal */ formatCount as count,
   /** @internal */ escapeXml as escapeHtml,

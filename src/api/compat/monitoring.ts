@@ -36,4 +36,4 @@ export {
   /** @internal */ compareRules,
   /** @internal */ mergeDistributions,
   /** @internal */ type RuleRow,
-} from "../../course/deprecated/monitoring.ts";
+} from "../deprecated/monitoring.ts";

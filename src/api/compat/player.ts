@@ -8,4 +8,4 @@ export type {
   /** @internal */ PlayerCard,
   /** @internal */ Sent,
   /** @internal */ Situation,
-} from "../../course/figures/index.ts";
+} from "../../figures/index.ts";

@@ -32,14 +32,14 @@ export {
 export {
   /** @internal */ historyThrough,
   /** @internal */ linearizableSessions,
-} from "../../course/deprecated/protocols/properties/histories.ts";
+} from "../deprecated/protocols/properties/histories.ts";
 export {
   /** @internal */ moneyConserved,
   /** @internal */ type MoneyEntry,
   /** @internal */ type MoneyEvent,
   /** @internal */ type MoneyLens,
-} from "../../course/deprecated/protocols/properties/money.ts";
+} from "../deprecated/protocols/properties/money.ts";
 export {
   /** @internal */ type PromisingLens,
   /** @internal */ refinesVoting,
-} from "../../course/deprecated/protocols/properties/voting.ts";
+} from "../deprecated/protocols/properties/voting.ts";

@@ -5,13 +5,13 @@ export {
   /** @deprecated No supported replacement. */ protocolTable as sideBySide,
   /** @deprecated No supported replacement. */ describeFault as troubleInWords,
   /** @deprecated No supported replacement. */ comparisonTable as wholeTable,
-} from "../../course/deprecated/scenarios/comparisons.ts";
+} from "../deprecated/scenarios/comparisons.ts";
 export {
   /** @deprecated No supported replacement. */ duelWonBy as endedBy,
-} from "../../course/deprecated/scenarios/endless-duel.ts";
+} from "../deprecated/scenarios/endless-duel.ts";
 export type {
   /** @deprecated No supported replacement. */ TooFewReplicas as TooFew,
-} from "../../course/deprecated/scenarios/liars.ts";
+} from "../deprecated/scenarios/liars.ts";
 export {
   /** @deprecated No supported replacement. */ naiveBatching as asInNotes,
   /** @deprecated No supported replacement. */ retryImmediately as atOnce,
@@ -57,46 +57,46 @@ export {
 export {
   /** @deprecated No supported replacement. */ leaseFaults as besieged,
   /** @deprecated No supported replacement. */ type LeaseFaultPeriod as SiegeSpan,
-} from "../../course/deprecated/scenarios/reads/fault-run.ts";
+} from "../deprecated/scenarios/reads/fault-run.ts";
 export {
   /** @deprecated No supported replacement. */ randomReconfigurations as drawMoves,
   /** @deprecated No supported replacement. */ type RandomReconfigurationOptions as MovesOptions,
-} from "../../course/deprecated/scenarios/membership/fault-run.ts";
+} from "../deprecated/scenarios/membership/fault-run.ts";
 export {
   /** @deprecated No supported replacement. */ randomSchedule as drawSchedule,
   /** @deprecated No supported replacement. */ faultKinds as everyTrouble,
   /** @deprecated No supported replacement. */ faultKindOf as troubleName,
   /** @deprecated No supported replacement. */ type FaultKind as TroubleName,
-} from "../../course/deprecated/scenarios/comparison/schedule.ts";
+} from "../deprecated/scenarios/comparison/schedule.ts";
 export type {
   /** @deprecated No supported replacement. */ FoundViolation as Found,
   /** @deprecated No supported replacement. */ ByzantineStory as LiarsStory,
-} from "../../course/deprecated/scenarios/byzantine/lying-paxos.ts";
+} from "../deprecated/scenarios/byzantine/lying-paxos.ts";
 export {
   /** @deprecated No supported replacement. */ searchSeeds as hunt,
   /** @deprecated No supported replacement. */ type SeedSearch as Hunt,
-} from "../../course/deprecated/scenarios/search-seeds.ts";
+} from "../deprecated/scenarios/search-seeds.ts";
 export {
   /** @deprecated No supported replacement. */ latencyBetweenCities as inCities,
   /** @deprecated No supported replacement. */ type CityPlacement as Places,
   /** @deprecated No supported replacement. */ cityLatency as travel,
-} from "../../course/deprecated/scenarios/fast-paxos/cities.ts";
+} from "../deprecated/scenarios/fast-paxos/cities.ts";
 export {
   /** @deprecated No supported replacement. */ movingWards as movers,
   /** @deprecated No supported replacement. */ configurationSteps as stepsOf,
-} from "../../course/deprecated/scenarios/membership/move.ts";
+} from "../deprecated/scenarios/membership/move.ts";
 export {
   /** @deprecated No supported replacement. */ findProblem as problemIn,
-} from "../../course/deprecated/scenarios/multi-paxos/ward-log.ts";
+} from "../deprecated/scenarios/multi-paxos/ward-log.ts";
 export type {
   /** @deprecated No supported replacement. */ BatchOutcome as Settled,
-} from "../../course/deprecated/scenarios/rival-desks.ts";
+} from "../deprecated/scenarios/rival-desks.ts";
 export {
   /** @deprecated No supported replacement. */ summariseMeeting as summarise,
-} from "../../course/deprecated/scenarios/paxos/committee.ts";
+} from "../deprecated/scenarios/paxos/committee.ts";
 export type {
   /** @deprecated No supported replacement. */ ComparisonRow as WholeRow,
-} from "../../course/deprecated/scenarios/comparison/compare.ts";
+} from "../deprecated/scenarios/comparison/compare.ts";
 export type {
   /** @deprecated No supported replacement. */ ResolutionPbft as Resolving,
 } from "../../protocols/pbft/index.ts";
@@ -106,7 +106,7 @@ export type { /** @internal */ ReportedVote } from "../../course/scenarios/index
 export {
   /** @internal */ checkRules,
   /** @internal */ tryRules,
-} from "../../course/deprecated/scenarios/voting/repaired-vote.ts";
+} from "../deprecated/scenarios/voting/repaired-vote.ts";
 export {
   /** @internal */ comparisonTable,
   /** @internal */ describeFault,
@@ -117,26 +117,26 @@ export {
   /** @internal */ protocolTable,
   /** @internal */ type ToleranceRow,
   /** @internal */ zabAgainstPaxos,
-} from "../../course/deprecated/scenarios/comparisons.ts";
+} from "../deprecated/scenarios/comparisons.ts";
 export {
   /** @internal */ deskEvenings,
   /** @internal */ displacedCommands,
   /** @internal */ lostSlot,
   /** @internal */ threeDesks,
-} from "../../course/deprecated/scenarios/desks.ts";
+} from "../deprecated/scenarios/desks.ts";
 export {
   /** @internal */ duelStateAfter,
   /** @internal */ duelWonBy,
   /** @internal */ endlessDuel,
   /** @internal */ retryByRule,
-} from "../../course/deprecated/scenarios/endless-duel.ts";
+} from "../deprecated/scenarios/endless-duel.ts";
 export {
   /** @internal */ type NightOptions,
   /** @internal */ type NightSummary,
   /** @internal */ nightWithLiar,
   /** @internal */ splitByPrimary,
   /** @internal */ type TooFewReplicas,
-} from "../../course/deprecated/scenarios/liars.ts";
+} from "../deprecated/scenarios/liars.ts";
 export {
   /** @internal */ contentions,
   /** @internal */ costsOfRounds,
@@ -147,7 +147,7 @@ export {
   /** @internal */ leaderAgainstPeers,
   /** @internal */ proposalsApart,
   /** @internal */ type SchemaRow,
-} from "../../course/deprecated/scenarios/tables.ts";
+} from "../deprecated/scenarios/tables.ts";
 export {
   /** @internal */ bmcCommit,
   /** @internal */ type CommitOptions,
@@ -156,7 +156,7 @@ export {
   /** @internal */ naiveFirstCome,
   /** @internal */ voteOfThree,
   /** @internal */ voteWords,
-} from "../../course/deprecated/scenarios/votes.ts";
+} from "../deprecated/scenarios/votes.ts";
 export {
   /** @internal */ type AcceptorRules,
   /** @internal */ acceptorWith,
@@ -380,26 +380,26 @@ export {
   /** @internal */ roundsAcrossIndia,
   /** @internal */ roundsWithFarWards,
   /** @internal */ timeAlone,
-} from "../../course/deprecated/scenarios/fast-paxos/contention.ts";
+} from "../deprecated/scenarios/fast-paxos/contention.ts";
 export {
   /** @internal */ andheriWithReport,
   /** @internal */ bandraIsBack,
   /** @internal */ kurlaAmongTwo,
   /** @internal */ kurlaAsWitness,
-} from "../../course/deprecated/scenarios/paxos/seats.ts";
+} from "../deprecated/scenarios/paxos/seats.ts";
 export {
   /** @internal */ appliesPastGaps,
   /** @internal */ askedAgain,
   /** @internal */ successor,
   /** @internal */ takesCopiesForNew,
-} from "../../course/deprecated/scenarios/multi-paxos/three-wards.ts";
+} from "../deprecated/scenarios/multi-paxos/three-wards.ts";
 export {
   /** @internal */ type BatchOutcome,
   /** @internal */ type DeskLoad,
   /** @internal */ type DeskOptions,
   /** @internal */ type DeskSummary,
   /** @internal */ rivalDesks,
-} from "../../course/deprecated/scenarios/rival-desks.ts";
+} from "../deprecated/scenarios/rival-desks.ts";
 export {
   /** @internal */ type BlockVote,
   /** @internal */ type ByzantineStory,
@@ -407,7 +407,7 @@ export {
   /** @internal */ type FoundViolation,
   /** @internal */ lyingAcceptor,
   /** @internal */ twoBlocks,
-} from "../../course/deprecated/scenarios/byzantine/lying-paxos.ts";
+} from "../deprecated/scenarios/byzantine/lying-paxos.ts";
 export {
   /** @internal */ bmcCutOff,
   /** @internal */ bmcPayday,
@@ -416,14 +416,14 @@ export {
   /** @internal */ paydayBegins,
   /** @internal */ type PaydayOptions,
   /** @internal */ type PaydaySummary,
-} from "../../course/deprecated/scenarios/multi-paxos/payments.ts";
+} from "../deprecated/scenarios/multi-paxos/payments.ts";
 export {
   /** @internal */ bmcDeadMember,
   /** @internal */ deadMemberMoments,
   /** @internal */ type DeadMemberOptions,
   /** @internal */ type DeadMemberSummary,
   /** @internal */ deadMemberTable,
-} from "../../course/deprecated/scenarios/raft/dead-member.ts";
+} from "../deprecated/scenarios/raft/dead-member.ts";
 export {
   /** @internal */ bmcMaintenance,
   /** @internal */ handoverWaits,
@@ -433,7 +433,7 @@ export {
   /** @internal */ type MaintenanceSummary,
   /** @internal */ raftHistory,
   /** @internal */ type WardRaftRules,
-} from "../../course/deprecated/scenarios/raft/maintenance.ts";
+} from "../deprecated/scenarios/raft/maintenance.ts";
 export {
   /** @internal */ bmcMeeting,
   /** @internal */ bmcSplit,
@@ -441,7 +441,7 @@ export {
   /** @internal */ promenade,
   /** @internal */ type SplitOptions,
   /** @internal */ type SplitSummary,
-} from "../../course/deprecated/scenarios/paxos/meeting.ts";
+} from "../deprecated/scenarios/paxos/meeting.ts";
 export {
   /** @internal */ bmcMove,
   /** @internal */ configurationSteps,
@@ -450,7 +450,7 @@ export {
   /** @internal */ type MoveWay,
   /** @internal */ movingWards,
   /** @internal */ pairsThatMayFail,
-} from "../../course/deprecated/scenarios/membership/move.ts";
+} from "../deprecated/scenarios/membership/move.ts";
 export {
   /** @internal */ bmcMovingStorm,
   /** @internal */ memberRules,
@@ -458,13 +458,13 @@ export {
   /** @internal */ type MovingStormSummary,
   /** @internal */ type RandomReconfigurationOptions,
   /** @internal */ randomReconfigurations,
-} from "../../course/deprecated/scenarios/membership/fault-run.ts";
+} from "../deprecated/scenarios/membership/fault-run.ts";
 export {
   /** @internal */ bmcReadIndex,
   /** @internal */ readIndexMoments,
   /** @internal */ type ReadIndexOptions,
   /** @internal */ type ReadIndexSummary,
-} from "../../course/deprecated/scenarios/raft/read-index.ts";
+} from "../deprecated/scenarios/raft/read-index.ts";
 export {
   /** @internal */ bmcReadStorm,
   /** @internal */ type LeaseFaultPeriod,
@@ -472,11 +472,11 @@ export {
   /** @internal */ readNights,
   /** @internal */ type ReadStormOptions,
   /** @internal */ type ReadStormSummary,
-} from "../../course/deprecated/scenarios/reads/fault-run.ts";
+} from "../deprecated/scenarios/reads/fault-run.ts";
 export {
   /** @internal */ bmcStorm,
   /** @internal */ type StormOptions,
-} from "../../course/deprecated/scenarios/paxos/fault-run.ts";
+} from "../deprecated/scenarios/paxos/fault-run.ts";
 export {
   /** @internal */ bmcTakeover,
   /** @internal */ type LogTakeover,
@@ -484,21 +484,21 @@ export {
   /** @internal */ type TakeoverOptions,
   /** @internal */ type TakeoverRow,
   /** @internal */ takeoverTable,
-} from "../../course/deprecated/scenarios/paxos/takeover.ts";
+} from "../deprecated/scenarios/paxos/takeover.ts";
 export {
   /** @internal */ cities,
   /** @internal */ type City,
   /** @internal */ cityLatency,
   /** @internal */ type CityPlacement,
   /** @internal */ latencyBetweenCities,
-} from "../../course/deprecated/scenarios/fast-paxos/cities.ts";
+} from "../deprecated/scenarios/fast-paxos/cities.ts";
 export {
   /** @internal */ commitRoles,
   /** @internal */ naiveTwoPhaseCommit,
   /** @internal */ outcomesOf,
   /** @internal */ type TwoPhaseCommitScenarioOptions,
   /** @internal */ votesByRound,
-} from "../../course/deprecated/scenarios/voting/naive.ts";
+} from "../deprecated/scenarios/voting/naive.ts";
 export {
   /** @internal */ compare,
   /** @internal */ type CompareOptions,
@@ -510,7 +510,7 @@ export {
   /** @internal */ raftWithPreVote,
   /** @internal */ stopsAfterRepair,
   /** @internal */ type TableOptions,
-} from "../../course/deprecated/scenarios/comparison/compare.ts";
+} from "../deprecated/scenarios/comparison/compare.ts";
 export {
   /** @internal */ type DeliveredLetters,
   /** @internal */ deliverLetters,
@@ -519,25 +519,25 @@ export {
   /** @internal */ type Succession,
   /** @internal */ successionIn,
   /** @internal */ summariseMeeting,
-} from "../../course/deprecated/scenarios/paxos/committee.ts";
+} from "../deprecated/scenarios/paxos/committee.ts";
 export {
   /** @internal */ deposedLeader,
   /** @internal */ deposedLeaderMoments,
   /** @internal */ type DeposedLeaderOptions,
   /** @internal */ type DeposedLeaderSummary,
   /** @internal */ type WardZab,
-} from "../../course/deprecated/scenarios/comparison/deposed-leader.ts";
+} from "../deprecated/scenarios/comparison/deposed-leader.ts";
 export {
   /** @internal */ describeLedgerCommand,
   /** @internal */ findProblem,
   /** @internal */ keepBook,
-} from "../../course/deprecated/scenarios/multi-paxos/ward-log.ts";
+} from "../deprecated/scenarios/multi-paxos/ward-log.ts";
 export {
   /** @internal */ differentLaps,
   /** @internal */ duels,
   /** @internal */ type Laps,
   /** @internal */ leaderTimeouts,
-} from "../../course/deprecated/scenarios/duels.ts";
+} from "../deprecated/scenarios/duels.ts";
 export {
   /** @internal */ drawPairs,
   /** @internal */ groupsApart,
@@ -546,24 +546,24 @@ export {
   /** @internal */ quorumsLeft,
   /** @internal */ type QuorumsLeft,
   /** @internal */ quorumsLeftTable,
-} from "../../course/deprecated/scenarios/quorums.ts";
+} from "../deprecated/scenarios/quorums.ts";
 export {
   /** @internal */ type FaultKind,
   /** @internal */ faultKindOf,
   /** @internal */ faultKinds,
   /** @internal */ randomSchedule,
-} from "../../course/deprecated/scenarios/comparison/schedule.ts";
+} from "../deprecated/scenarios/comparison/schedule.ts";
 export {
   /** @internal */ floodEvening,
   /** @internal */ highestWins,
   /** @internal */ thousandEvenings,
   /** @internal */ twoPlans,
-} from "../../course/deprecated/scenarios/first-steps.ts";
+} from "../deprecated/scenarios/first-steps.ts";
 export {
   /** @internal */ fourWards,
   /** @internal */ halfHeardRound,
   /** @internal */ secondPlan,
-} from "../../course/deprecated/scenarios/fast-paxos/fast-round.ts";
+} from "../deprecated/scenarios/fast-paxos/fast-round.ts";
 export {
   /** @internal */ type HeartbeatTimes,
   /** @internal */ type LeaseBar,
@@ -572,41 +572,41 @@ export {
   /** @internal */ type LeaseMark,
   /** @internal */ leaseOnWorstClocks,
   /** @internal */ longestLease,
-} from "../../course/deprecated/scenarios/reads/leases.ts";
+} from "../deprecated/scenarios/reads/leases.ts";
 export {
   /** @internal */ latePromise,
   /** @internal */ twoLeaders,
-} from "../../course/deprecated/scenarios/paxos/failures.ts";
+} from "../deprecated/scenarios/paxos/failures.ts";
 export {
   /** @internal */ leaseScene,
   /** @internal */ quorumReadScene,
-} from "../../course/deprecated/scenarios/reads/scenes.ts";
+} from "../deprecated/scenarios/reads/scenes.ts";
 export {
   /** @internal */ lockedAlone,
   /** @internal */ type LockedAloneOptions,
   /** @internal */ type LockedAloneSummary,
   /** @internal */ type ViewSummary,
-} from "../../course/deprecated/scenarios/byzantine/locked-alone.ts";
+} from "../deprecated/scenarios/byzantine/locked-alone.ts";
 export {
   /** @internal */ onePayment,
   /** @internal */ type OnePaymentOptions,
   /** @internal */ type OnePaymentSummary,
-} from "../../course/deprecated/scenarios/comparison/one-payment.ts";
+} from "../deprecated/scenarios/comparison/one-payment.ts";
 export {
   /** @internal */ searchSeeds,
   /** @internal */ type SeedSearch,
-} from "../../course/deprecated/scenarios/search-seeds.ts";
+} from "../deprecated/scenarios/search-seeds.ts";
 export {
   /** @internal */ strangerScene,
   /** @internal */ voteScene,
-} from "../../course/deprecated/scenarios/raft/scenes.ts";
-export { /** @internal */ scatteredVotes } from "../../course/deprecated/scenarios/paxos/scripted-runs.ts";
-export { /** @internal */ thriftCosts } from "../../course/deprecated/scenarios/multi-paxos/thrift.ts";
-export { /** @internal */ unsigned } from "../../course/deprecated/scenarios/byzantine/unsigned.ts";
+} from "../deprecated/scenarios/raft/scenes.ts";
+export { /** @internal */ scatteredVotes } from "../deprecated/scenarios/paxos/scripted-runs.ts";
+export { /** @internal */ thriftCosts } from "../deprecated/scenarios/multi-paxos/thrift.ts";
+export { /** @internal */ unsigned } from "../deprecated/scenarios/byzantine/unsigned.ts";
 export {
   /** @internal */ type VoteStory,
   /** @internal */ yourVote,
-} from "../../course/deprecated/scenarios/voting/repaired-vote.ts";
+} from "../deprecated/scenarios/voting/repaired-vote.ts";
 export { /** @internal */ fastPaxosSafety } from "../../protocols/fast-paxos/index.ts";
 export {
   /** @internal */ type AmongLiars,

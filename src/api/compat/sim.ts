@@ -23,4 +23,4 @@ export {
   /** @internal */ swarmStepwise,
   /** @internal */ withEachChunkRemoved as withoutSomePortion,
 } from "../../engine/sim/index.ts";
-export { /** @internal */ narrate } from "../../course/deprecated/sim.ts";
+export { /** @internal */ narrate } from "../deprecated/sim.ts";

@@ -37,4 +37,4 @@ export {
   /** @internal */ type Terminal,
   /** @internal */ updateExercise,
   /** @internal */ type Wish,
-} from "../../programs/study/index.ts";
+} from "../../judge/study/index.ts";

@@ -12,7 +12,4 @@ export {
   /** @internal */ type ShownNight,
   /** @internal */ type Verdict,
 } from "../../course/trial/index.ts";
-export {
-  /** @internal */ phasesForEach,
-  /** @internal */ quizVerdicts,
-} from "../../course/deprecated/trial.ts";
+export { /** @internal */ phasesForEach, /** @internal */ quizVerdicts } from "../deprecated/trial.ts";

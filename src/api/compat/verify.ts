@@ -5,7 +5,7 @@ export {
   /** @deprecated No supported replacement. */ verificationResult as verdict,
   /** @deprecated Use `VerificationResult`. */ type VerificationResult as Verdict,
   /** @deprecated Use `resultText`. */ resultText as verdictText,
-} from "../../course/verify/index.ts";
+} from "../../tools/verify/index.ts";
 export { /** @deprecated Use `describeViolation`. */ problemIn } from "../../engine/sim/index.ts";
 
 // Internal
@@ -13,7 +13,7 @@ export {
   /** @internal */ randomNights,
   /** @internal */ stateGrowth,
   /** @internal */ stateLines,
-} from "../../course/deprecated/verify.ts";
+} from "../deprecated/verify.ts";
 export {
   /** @internal */ allowsOtherOrder,
   /** @internal */ type AnyStormTest,
@@ -62,7 +62,7 @@ export {
   /** @internal */ type WalkPlan,
   /** @internal */ walksInWords,
   /** @internal */ wholeProtocols,
-} from "../../course/verify/index.ts";
+} from "../../tools/verify/index.ts";
 export {
   /** @internal */ type Family,
   /** @internal */ type Knob,

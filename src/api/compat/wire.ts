@@ -23,4 +23,4 @@ export {
   /** @internal */ type WireReading,
   /** @internal */ withDelta,
 } from "../../engine/wire/index.ts";
-export { /** @internal */ wireReading } from "../../course/deprecated/wire.ts";
+export { /** @internal */ wireReading } from "../deprecated/wire.ts";

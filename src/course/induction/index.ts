@@ -1,4 +1,4 @@
-import { withDisplay } from "../figures/index.ts";
+import { withDisplay } from "../../figures/index.ts";
 import { explanationHtml, explanationText } from "./display.ts";
 import { explain } from "./explain.ts";
 import { judge, type Clauses } from "./judge.ts";

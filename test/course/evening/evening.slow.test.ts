@@ -3,7 +3,7 @@ import { Game } from "../../../src/course/evening/evening.ts";
 import { beliefs, type Answer, type GameKind, type Press } from "../../../src/course/evening/moves.ts";
 import { review } from "../../../src/course/evening/review.ts";
 import { boardView, endingOf, nodeView } from "../../../src/course/evening/views.ts";
-import { isPossible } from "../../../src/course/player/point-of-no-return.ts";
+import { isPossible } from "../../../src/figures/player/point-of-no-return.ts";
 import { apply, initialOutcome, type Model } from "../../../src/engine/check/index.ts";
 import {
   createRandom,

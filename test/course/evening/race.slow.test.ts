@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { ballotHistories } from "../../../src/course/evening/ballots.ts";
 import { nodes } from "../../../src/protocols/core/index.ts";
-import { inTurn } from "../../turns.ts";
+import { inTurn } from "../../support/turns.ts";
 import { playRace, rules, type Rule } from "./simulated-room.ts";
 
 /** Players and acceptors. Each size is played with five seeds. */

@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { displayOf } from "../../../src/course/figures/mime.ts";
+import { displayOf } from "../../../src/figures/mime.ts";
 import type { Clause } from "../../../src/course/induction/clause.ts";
 import { checkInductive } from "../../../src/course/induction/index.ts";
 import { createRandom } from "../../../src/protocols/core/index.ts";
-import { inTurn } from "../../turns.ts";
+import { inTurn } from "../../support/turns.ts";
 import { bookkeeping, neverChoosable, noOtherVote, p2b, p2c, p2cWithPromises } from "./clauses.ts";
 
 const solution = { ...bookkeeping, neverChoosable };

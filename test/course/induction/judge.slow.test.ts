@@ -10,7 +10,7 @@ import {
 } from "../../../src/course/induction/states.ts";
 import { applyStep, stepsOf } from "../../../src/course/induction/steps.ts";
 import { createRandom, type Random } from "../../../src/protocols/core/index.ts";
-import { inTurn } from "../../turns.ts";
+import { inTurn } from "../../support/turns.ts";
 import { agreement, bookkeeping, neverChoosable, p2b, p2c } from "./clauses.ts";
 
 /** Forbids a random combination of facts, and so treats acceptors, ballots and values asymmetrically. */

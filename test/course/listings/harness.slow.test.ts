@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
-import type { Playback } from "../../../src/course/figures/index.ts";
+import type { Playback } from "../../../src/figures/index.ts";
 import { ClassSource } from "../../../src/course/listings/class-source.ts";
 import { searchFor } from "../../../src/course/listings/harness.ts";
 import { durablePaxosHarness, paxosHarness } from "../../../src/course/listings/index.ts";
-import { playIn } from "../../../src/course/verify/index.ts";
-import type { CodeCell } from "../../../src/notebook/ipynb/index.ts";
-import { cellsOf } from "../../mutants/lessons/listing.ts";
-import { written } from "../../notebook/lessons/lessons.ts";
-import { inTurn } from "../../turns.ts";
+import { playIn } from "../../../src/tools/verify/index.ts";
+import type { CodeCell } from "../../../src/kernel/ipynb/index.ts";
+import { cellsOf } from "../../lessons/mutants/listing.ts";
+import { written } from "../../lessons/lessons.ts";
+import { inTurn } from "../../support/turns.ts";
 import { classIn, lessons } from "./lessons.ts";
 
 const stepsOf = ({ situations }: Playback) => situations.flatMap(({ moves }) => moves);

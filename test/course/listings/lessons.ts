@@ -9,8 +9,8 @@ import {
   paxosHarness,
   pbftHarness,
 } from "../../../src/course/listings/index.ts";
-import { cellsOf, edited, type Edit } from "../../mutants/lessons/listing.ts";
-import { sourceOf } from "../../source-of.ts";
+import { cellsOf, edited, type Edit } from "../../lessons/mutants/listing.ts";
+import { sourceOf } from "../../support/source-of.ts";
 
 export const lessons = [
   { lesson: "02-single-decree", harness: paxosHarness },

@@ -2,7 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { ClassSource } from "../../../src/course/listings/class-source.ts";
 import { searchFor } from "../../../src/course/listings/harness.ts";
-import { playIn } from "../../../src/course/verify/index.ts";
+import { playIn } from "../../../src/tools/verify/index.ts";
 import type { Model } from "../../../src/engine/check/index.ts";
 import type { Ballot, ProtocolTypes, Script } from "../../../src/protocols/core/index.ts";
 import { classIn, lessons } from "./lessons.ts";

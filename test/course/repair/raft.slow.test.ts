@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { answerTo } from "../../../src/course/repair/index.ts";
-import { inTurn } from "../../turns.ts";
+import { inTurn } from "../../support/turns.ts";
 import { correctTables, games, replay, tableFor } from "./support.ts";
 
 /** Judges a rule, and confirms by the board's own semantics that an unsafe run violates Leader Completeness. */

@@ -1,9 +1,9 @@
 /** What the cards and the rounds say about their runs. */
 import { expect, test } from "vitest";
-import { captionOf, runOf } from "../../../src/course/board/index.ts";
+import { captionOf, runOf } from "../../../src/tools/board/index.ts";
 import { defenceWith, rounds, type Attack, type Verdict } from "../../../src/course/repair/index.ts";
 import type { Model, ProtocolTypes } from "../../../src/protocols/core/index.ts";
-import recordedJson from "../../../src/programs/lab/client/repair/recorded.json" with { type: "json" };
+import recordedJson from "../../../src/lab/client/repair/recorded.json" with { type: "json" };
 import { correctTables, games, tableFor } from "./support.ts";
 
 /** recorded.slow.test.ts compares these with the checker. */

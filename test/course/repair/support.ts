@@ -1,4 +1,4 @@
-import { runOf } from "../../../src/course/board/index.ts";
+import { runOf } from "../../../src/tools/board/index.ts";
 import {
   levelRepairs,
   rounds,

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { answerTo, rounds, tableOf } from "../../../src/course/repair/index.ts";
 import type { Vote } from "../../../src/course/repair/vote/protocol.ts";
-import { inTurn } from "../../turns.ts";
+import { inTurn } from "../../support/turns.ts";
 import { correctTables, replay, tableFor } from "./support.ts";
 
 /** Judges a rule, and confirms by the board's own semantics that the run shows what the verdict says. */

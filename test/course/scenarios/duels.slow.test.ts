@@ -12,7 +12,7 @@ import {
   withRandomDelays,
   type DuelOptions,
 } from "../../../src/course/scenarios/index.ts";
-import { duels } from "../../../src/course/deprecated/scenarios/duels.ts";
+import { duels } from "../../../src/api/deprecated/scenarios/duels.ts";
 import { duelWonBy, endlessDuel } from "../../../src/api/scenarios.ts";
 import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 import { apply, initialOutcome, type Model } from "../../../src/engine/check/index.ts";

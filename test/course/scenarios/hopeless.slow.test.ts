@@ -8,10 +8,10 @@ import {
   resolutions,
   retryImmediately,
 } from "../../../src/course/scenarios/index.ts";
-import { bmcMeeting } from "../../../src/course/deprecated/scenarios/paxos/meeting.ts";
-import { naiveTwoPhaseCommit } from "../../../src/course/deprecated/scenarios/voting/naive.ts";
+import { bmcMeeting } from "../../../src/api/deprecated/scenarios/paxos/meeting.ts";
+import { naiveTwoPhaseCommit } from "../../../src/api/deprecated/scenarios/voting/naive.ts";
 import type { Run } from "../../../src/engine/sim/index.ts";
-import { testsTakeTurns } from "../../tests-in-turn.ts";
+import { testsTakeTurns } from "../../support/tests-in-turn.ts";
 
 testsTakeTurns();
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { noOp } from "../../../src/protocols/multi-paxos/index.ts";
 import { bmcLedgerStorm, bmcUnheardPayments, firstBadNight } from "../../../src/course/scenarios/index.ts";
-import { bmcCutOff } from "../../../src/course/deprecated/scenarios/multi-paxos/payments.ts";
-import { searchSeeds } from "../../../src/course/deprecated/scenarios/search-seeds.ts";
+import { bmcCutOff } from "../../../src/api/deprecated/scenarios/multi-paxos/payments.ts";
+import { searchSeeds } from "../../../src/api/deprecated/scenarios/search-seeds.ts";
 
 describe("bmcCutOff: Multi-Paxos with a partitioned leader", () => {
   it("all replicas converge, and every client gets one response", () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { logFigure, raftLogTerms } from "../../../src/course/figures/index.ts";
+import { logFigure, raftLogTerms } from "../../../src/figures/index.ts";
 import { logEventIn, logOnDisk } from "../../../src/protocols/raft/index.ts";
 import {
   bmcLostMajority,
@@ -11,12 +11,12 @@ import {
   raftFigure8,
   twoChangesScene,
 } from "../../../src/course/scenarios/index.ts";
-import { bmcDeadMember } from "../../../src/course/deprecated/scenarios/raft/dead-member.ts";
-import { bmcMaintenance } from "../../../src/course/deprecated/scenarios/raft/maintenance.ts";
-import { bmcReadIndex } from "../../../src/course/deprecated/scenarios/raft/read-index.ts";
-import { strangerScene } from "../../../src/course/deprecated/scenarios/raft/scenes.ts";
+import { bmcDeadMember } from "../../../src/api/deprecated/scenarios/raft/dead-member.ts";
+import { bmcMaintenance } from "../../../src/api/deprecated/scenarios/raft/maintenance.ts";
+import { bmcReadIndex } from "../../../src/api/deprecated/scenarios/raft/read-index.ts";
+import { strangerScene } from "../../../src/api/deprecated/scenarios/raft/scenes.ts";
 import { milliseconds, seconds, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
-import { playbackOf } from "../../../src/course/player/player.ts";
+import { playbackOf } from "../../../src/figures/player/player.ts";
 import type { Scene } from "../../../src/course/scenarios/scene.ts";
 import { choicesIn } from "./support.ts";
 

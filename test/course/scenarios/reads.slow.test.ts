@@ -5,11 +5,11 @@ import {
   leaseModel,
   staleReadMoments,
 } from "../../../src/course/scenarios/index.ts";
-import { bmcReadStorm } from "../../../src/course/deprecated/scenarios/reads/fault-run.ts";
-import { leaseByCount, leaseOnWorstClocks } from "../../../src/course/deprecated/scenarios/reads/leases.ts";
+import { bmcReadStorm } from "../../../src/api/deprecated/scenarios/reads/fault-run.ts";
+import { leaseByCount, leaseOnWorstClocks } from "../../../src/api/deprecated/scenarios/reads/leases.ts";
 import { floodAnswers } from "../../../src/api/scenarios.ts";
 import { milliseconds } from "../../../src/protocols/core/index.ts";
-import { verify } from "../../../src/course/verify/index.ts";
+import { verify } from "../../../src/tools/verify/index.ts";
 
 const [bandra, kurla] = [0, 1];
 

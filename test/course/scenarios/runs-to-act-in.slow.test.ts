@@ -3,7 +3,7 @@ import { milliseconds, type ProtocolTypes } from "../../../src/protocols/core/in
 import { fastPaxosPhrases } from "../../../src/protocols/fast-paxos/index.ts";
 import { noOp } from "../../../src/protocols/multi-paxos/index.ts";
 import type { Run } from "../../../src/engine/sim/index.ts";
-import { player, type PlayerOptions } from "../../../src/course/player/index.ts";
+import { player, type PlayerOptions } from "../../../src/figures/player/index.ts";
 import {
   asIfTold,
   boughtWard,
@@ -29,14 +29,14 @@ import {
   askedAgain,
   successor,
   takesCopiesForNew,
-} from "../../../src/course/deprecated/scenarios/multi-paxos/three-wards.ts";
+} from "../../../src/api/deprecated/scenarios/multi-paxos/three-wards.ts";
 import {
   fourWards,
   halfHeardRound,
   secondPlan,
-} from "../../../src/course/deprecated/scenarios/fast-paxos/fast-round.ts";
-import { leaseScene } from "../../../src/course/deprecated/scenarios/reads/scenes.ts";
-import { liarsTable, quorumSizesTable } from "../../../src/course/deprecated/scenarios/quorums.ts";
+} from "../../../src/api/deprecated/scenarios/fast-paxos/fast-round.ts";
+import { leaseScene } from "../../../src/api/deprecated/scenarios/reads/scenes.ts";
+import { liarsTable, quorumSizesTable } from "../../../src/api/deprecated/scenarios/quorums.ts";
 import { lostSlot, threeDesks } from "../../../src/api/scenarios.ts";
 import { soundRules } from "../../../src/protocols/pbft/index.ts";
 import { choicesIn } from "./support.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { spaceTime } from "../../../src/course/figures/index.ts";
+import { spaceTime } from "../../../src/figures/index.ts";
 import { firstSeed, scenario, type Scenario } from "../../../src/course/scenarios/scenario.ts";
 import { crash, steadyNetwork, submit } from "../../../src/course/scenarios/schedule.ts";
 import { phrasebook, unchanged, type Protocol } from "../../../src/protocols/core/index.ts";

@@ -1,4 +1,4 @@
-import { player, type PlayerOptions } from "../../../src/course/player/index.ts";
+import { player, type PlayerOptions } from "../../../src/figures/player/index.ts";
 import type { Run } from "../../../src/engine/sim/index.ts";
 import type { ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import { proposerRole, type ProposerRole } from "../../../src/protocols/single-decree/index.ts";

@@ -8,7 +8,7 @@ import {
   throughputDefaults,
   type ThroughputOptions,
 } from "../../../src/course/scenarios/index.ts";
-import { rivalDesks } from "../../../src/course/deprecated/scenarios/rival-desks.ts";
+import { rivalDesks } from "../../../src/api/deprecated/scenarios/rival-desks.ts";
 import { json, messagePack } from "../../../src/engine/wire/index.ts";
 import { soundBatching, type Batch } from "../../../src/protocols/leaderless-log/index.ts";
 import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";

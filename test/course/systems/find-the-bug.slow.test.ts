@@ -10,7 +10,7 @@ import {
   type SuspectName,
 } from "../../../src/course/systems/find-the-bug/index.ts";
 import { formatStep } from "../../../src/course/systems/find-the-bug/steps.ts";
-import { inTurn } from "../../turns.ts";
+import { inTurn } from "../../support/turns.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const names = Object.keys(suspects) as readonly SuspectName[];

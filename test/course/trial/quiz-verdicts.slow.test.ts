@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { phasesForEach, quizVerdicts } from "../../../src/course/deprecated/trial.ts";
-import { testsTakeTurns } from "../../tests-in-turn.ts";
+import { phasesForEach, quizVerdicts } from "../../../src/api/deprecated/trial.ts";
+import { testsTakeTurns } from "../../support/tests-in-turn.ts";
 
 testsTakeTurns();
 

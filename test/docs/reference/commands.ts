@@ -1,6 +1,6 @@
 /** Generates docs/reference/commands.md from the declarations behind `--help`. */
 import type { Command } from "commander";
-import { newProgram } from "../../../src/programs/cli/main.ts";
+import { newProgram } from "../../../src/cli/main.ts";
 
 const nameOf = (command: Command): string =>
   command.parent === null ? command.name() : `${nameOf(command.parent)} ${command.name()}`;

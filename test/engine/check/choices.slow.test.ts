@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { asStorms, counterexample, explorerView, verify, walk } from "../../../src/course/verify/index.ts";
+import { asStorms, counterexample, explorerView, verify, walk } from "../../../src/tools/verify/index.ts";
 import { explore, StepFault, type Model } from "../../../src/engine/check/index.ts";
 import { simulate, swarm, tell } from "../../../src/engine/sim/index.ts";
 import { choose, unchanged, type Context, type Protocol } from "../../../src/protocols/core/index.ts";

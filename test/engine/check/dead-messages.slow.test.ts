@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { explore, type Model } from "../../../src/engine/check/index.ts";
-import { alwaysInTurn } from "../../always.ts";
+import { alwaysInTurn } from "../../support/always.ts";
 import { randomModel, type Nonsense } from "./random-model.ts";
 
 /** The same question, asked so that nothing looks at what comes in. */

@@ -6,7 +6,7 @@ import { ProtocolSpace } from "../../../src/engine/check/engine/protocol-space.t
 import { Search } from "../../../src/engine/check/engine/search.ts";
 import type { Space } from "../../../src/engine/check/engine/space.ts";
 import { isWithin } from "../../../src/engine/check/reference/actions.ts";
-import { always } from "../../always.ts";
+import { always } from "../../support/always.ts";
 import { randomModel, withListener, type Nonsense } from "./random-model.ts";
 
 /** Computes every step: it does not ask how a state was reached. */

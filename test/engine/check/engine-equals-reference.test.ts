@@ -10,7 +10,7 @@ import {
 import { SafetyExplorer } from "../../../src/engine/check/explorer.ts";
 import { isWithin } from "../../../src/engine/check/reference/actions.ts";
 import { naiveExplorer } from "./naive.ts";
-import { always } from "../../always.ts";
+import { always } from "../../support/always.ts";
 import { randomModel, type Nonsense } from "./random-model.ts";
 
 /** Protocols that never stop sending have endless state spaces: a run is cut off here, alike in both. */

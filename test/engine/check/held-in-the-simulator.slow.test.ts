@@ -1,11 +1,11 @@
 // The search and its reference semantics can share an omission, so this compares the search with the simulator.
 import { expect, test } from "vitest";
-import { describeBounds } from "../../../src/course/verify/effort.ts";
-import { asStorms, refereeOf } from "../../../src/course/verify/index.ts";
+import { describeBounds } from "../../../src/tools/verify/effort.ts";
+import { asStorms, refereeOf } from "../../../src/tools/verify/index.ts";
 import { explore, initialOutcome, isWithin, type Model } from "../../../src/engine/check/index.ts";
 import { drawStorm, runStorm, type Trace } from "../../../src/engine/sim/index.ts";
 import { dataKey, type Effect, type Property } from "../../../src/protocols/core/index.ts";
-import { moreExamples } from "../../always.ts";
+import { moreExamples } from "../../support/always.ts";
 import { dice, seededModel, type Numbers } from "./reduced/seeded-model.ts";
 
 /** Remembers the first four effects of two kinds, in order. It ignores inputs: see "Crashes" in docs/checker.md. */

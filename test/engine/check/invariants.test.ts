@@ -11,7 +11,7 @@ import {
 } from "../../../src/engine/check/index.ts";
 import { isWithin } from "../../../src/engine/check/reference/actions.ts";
 import { naiveExplorer } from "./naive.ts";
-import { always } from "../../always.ts";
+import { always } from "../../support/always.ts";
 import { pinger, type Pinger } from "./pinger.ts";
 import { randomModel, type Nonsense } from "./random-model.ts";
 

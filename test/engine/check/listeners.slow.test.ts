@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { explore, type Model } from "../../../src/engine/check/index.ts";
 import { compareBallots, majority } from "../../../src/protocols/core/index.ts";
-import { always } from "../../always.ts";
+import { always } from "../../support/always.ts";
 import { neverDecides, pinger } from "./pinger.ts";
 import { randomModel, withListener } from "./random-model.ts";
 import {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { explore } from "../../../src/engine/check/index.ts";
-import { exploreMessageSet } from "../../../src/course/deprecated/check.ts";
-import { messageSetPaxos, registerPaxos } from "../../../src/course/verify/index.ts";
+import { exploreMessageSet } from "../../../src/api/deprecated/check.ts";
+import { messageSetPaxos, registerPaxos } from "../../../src/tools/verify/index.ts";
 
 /** Stateright's examples/paxos.rs, `check 3`. */
 test("registerPaxos with three clients has 1,194,428 states, stored in under 150 bytes each", () => {

@@ -9,8 +9,8 @@ import {
 } from "../../../src/engine/check/index.ts";
 import { isWithin } from "../../../src/engine/check/reference/actions.ts";
 import type { ProtocolTypes } from "../../../src/protocols/core/index.ts";
-import { separateRoles } from "../../../src/course/verify/index.ts";
-import { always } from "../../always.ts";
+import { separateRoles } from "../../../src/tools/verify/index.ts";
+import { always } from "../../support/always.ts";
 import { neverDecides, pinger } from "./pinger.ts";
 import { randomModel, withListener } from "./random-model.ts";
 

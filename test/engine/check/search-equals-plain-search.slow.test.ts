@@ -4,7 +4,7 @@ import { explore, type Eventually, type Model } from "../../../src/engine/check/
 import { stepKind } from "../../../src/engine/check/engine/step-kind.ts";
 import { successorSink } from "../../../src/engine/check/engine/space.ts";
 import { Successors } from "../../../src/engine/check/engine/successors.ts";
-import { alwaysInTurn, moreExamples } from "../../always.ts";
+import { alwaysInTurn, moreExamples } from "../../support/always.ts";
 import { judgeQuiescent, judgeEventually, type Verdict } from "./plain-search.ts";
 import { draft, modelOf, type Draft, type Tiny } from "./tiny-protocols.ts";
 

@@ -1,10 +1,10 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { registerPaxos } from "../../../src/course/verify/index.ts";
+import { registerPaxos } from "../../../src/tools/verify/index.ts";
 import { explore, initialOutcome, ModelFault, type Model } from "../../../src/engine/check/index.ts";
 import { isWithin } from "../../../src/engine/check/reference/actions.ts";
 import type { Property, ProtocolTypes } from "../../../src/protocols/core/index.ts";
-import { always } from "../../always.ts";
+import { always } from "../../support/always.ts";
 import { randomModel } from "./random-model.ts";
 
 function facts<V extends ProtocolTypes>(

@@ -4,7 +4,7 @@ import { explore, initialOutcome, type Model } from "../../../src/engine/check/i
 import { successors } from "../../../src/engine/check/reference/actions.ts";
 import { at, calmNetwork, simulate, type Run } from "../../../src/engine/sim/index.ts";
 import { sameData, type ScriptAction } from "../../../src/protocols/core/index.ts";
-import { alwaysInTurn } from "../../always.ts";
+import { alwaysInTurn } from "../../support/always.ts";
 import { draft, modelOf, type Tiny } from "./tiny-protocols.ts";
 
 /** What happened in a simulation, as steps of the model. */

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { minimise, modelNamed, playIn, verify, walk } from "../../../src/course/verify/index.ts";
+import { minimise, modelNamed, playIn, verify, walk } from "../../../src/tools/verify/index.ts";
 import {
   enabledActions,
   explore,
@@ -9,7 +9,7 @@ import {
   outcomeAfter,
 } from "../../../src/engine/check/index.ts";
 import type { Script } from "../../../src/protocols/core/index.ts";
-import { always } from "../../always.ts";
+import { always } from "../../support/always.ts";
 import { naiveExplorer } from "./naive.ts";
 import { randomModel, type Nonsense } from "./random-model.ts";
 

@@ -10,9 +10,9 @@ import {
 } from "../../../src/engine/check/index.ts";
 import type { ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import { acceptorRole, learnerRole } from "../../../src/protocols/single-decree/index.ts";
-import { describeBounds } from "../../../src/course/verify/effort.ts";
+import { describeBounds } from "../../../src/tools/verify/effort.ts";
 import { separateRoles } from "../../../src/protocols/single-decree/model.ts";
-import { always } from "../../always.ts";
+import { always } from "../../support/always.ts";
 import { randomPeers } from "./random-peers.ts";
 
 const bounds = { acceptors: 3, proposers: 2, ballots: 2, nacks: "unsaid" } as const;

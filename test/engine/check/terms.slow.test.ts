@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { asStorms, minimise, verify, walk } from "../../../src/course/verify/index.ts";
+import { asStorms, minimise, verify, walk } from "../../../src/tools/verify/index.ts";
 import { explore, type Model } from "../../../src/engine/check/index.ts";
 import { drawStorm, swarm } from "../../../src/engine/sim/index.ts";
 import { broadcast, unchanged, type NodeId } from "../../../src/protocols/core/index.ts";

@@ -13,8 +13,8 @@ import {
 import { isWithin } from "../../../src/engine/check/reference/actions.ts";
 import { naiveExplorer } from "./naive.ts";
 import type { ProtocolTypes } from "../../../src/protocols/core/index.ts";
-import { registerPaxos, separateRoles } from "../../../src/course/verify/index.ts";
-import { always, moreExamples } from "../../always.ts";
+import { registerPaxos, separateRoles } from "../../../src/tools/verify/index.ts";
+import { always, moreExamples } from "../../support/always.ts";
 import { randomModel, withListener } from "./random-model.ts";
 
 /** All that a search finds, but not how much memory it takes. */

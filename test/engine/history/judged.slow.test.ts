@@ -4,7 +4,7 @@ import { withUnknownInitial } from "../../../src/engine/history/initial.ts";
 import { readJepsen } from "../../../src/engine/history/jepsen.ts";
 import { createRandom } from "../../../src/protocols/core/index.ts";
 import { checkLinearizability } from "../../../src/protocols/properties/index.ts";
-import { moreExamples } from "../../always.ts";
+import { moreExamples } from "../../support/always.ts";
 import { historyOf, recorded, subjects, type Subject } from "./random-histories.ts";
 import { hasOrder, until, type PlainCall } from "./reference.ts";
 

@@ -12,9 +12,9 @@ import {
   runSchedule,
 } from "../../../src/engine/rounds/index.ts";
 import { createRandom } from "../../../src/protocols/core/index.ts";
-import { plantedBugs } from "../../course/projects/planted/index.ts";
-import { correctSolutions } from "../../course/projects/solutions/index.ts";
-import { variantsOfReferences } from "../../course/projects/variants.ts";
+import { plantedBugs } from "../../tools/projects/planted/index.ts";
+import { correctSolutions } from "../../tools/projects/solutions/index.ts";
+import { variantsOfReferences } from "../../tools/projects/variants.ts";
 import { setUp } from "./set-up.ts";
 
 const replicated = [...correctSolutions, ...variantsOfReferences].filter(

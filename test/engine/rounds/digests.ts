@@ -1,12 +1,12 @@
 import { createHash } from "node:crypto";
-import { Branches } from "../../../src/course/verify/branches.ts";
+import { Branches } from "../../../src/tools/verify/branches.ts";
 import { BranchingRun } from "../../../src/engine/rounds/branching/run.ts";
 import { BranchingSearch } from "../../../src/engine/rounds/index.ts";
 import { unchanged, type Model, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import type { Settings } from "../../../src/protocols/core/family.ts";
 import { raftFamily } from "../../../src/protocols/raft/model.ts";
-import { correctSolutions, type Server } from "../../course/projects/solutions/index.ts";
-import { registerModel } from "../../mutants/own-protocols/register.ts";
+import { correctSolutions, type Server } from "../../tools/projects/solutions/index.ts";
+import { registerModel } from "../mutants/own-protocols/register.ts";
 import { setUp } from "./set-up.ts";
 
 /** Hashes every round that a search plays, even if it is taken back, with its position in the run and the steps taken so far. */

@@ -1,6 +1,6 @@
-import { projects, systemsOf } from "../../../src/course/projects/index.ts";
+import { projects, systemsOf } from "../../../src/tools/projects/index.ts";
 import type { Profile, Schedule } from "../../../src/engine/rounds/index.ts";
-import type { CorrectSolution } from "../../course/projects/solutions/index.ts";
+import type { CorrectSolution } from "../../tools/projects/solutions/index.ts";
 
 /** What a branching search of a project's solution needs. */
 export function setUp({ project, server }: CorrectSolution, servers = 3) {

@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { EventQueue, type Due } from "../../../src/engine/sim/event-queue.ts";
-import { always } from "../../always.ts";
+import { always } from "../../support/always.ts";
 
 function drain(agenda: EventQueue<Due>): readonly Due[] {
   const drained: Due[] = [];

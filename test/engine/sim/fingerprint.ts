@@ -3,8 +3,8 @@ import { majority, milliseconds, nodes } from "../../../src/protocols/core/index
 import { singleDecree } from "../../../src/protocols/single-decree/index.ts";
 import { drawStorm, formatTrace, unreliableNetwork, type Latency } from "../../../src/engine/sim/index.ts";
 import { weather } from "../../../src/api/sim.ts";
-import { storms, systemUnderTest } from "../../conformance/consensus.ts";
-import { paxosCandidate } from "../../conformance/single-decree.ts";
+import { storms, systemUnderTest } from "../../protocols/conformance/consensus.ts";
+import { paxosCandidate } from "../../protocols/conformance/single-decree.ts";
 
 const ms = milliseconds(1);
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { at, calmNetwork, type Latency, type Run } from "../../../src/engine/sim/index.ts";
 import { drawLatency, exp, ln } from "../../../src/engine/sim/network.ts";
 import { createRandom, milliseconds, nodes } from "../../../src/protocols/core/index.ts";
-import { always } from "../../always.ts";
+import { always } from "../../support/always.ts";
 import { ask, inputsOf, play, send, eventsOf, type Puppet } from "./puppet.ts";
 import * as fc from "fast-check";
 

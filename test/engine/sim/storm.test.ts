@@ -20,7 +20,7 @@ import {
   seconds,
   type Property,
 } from "../../../src/protocols/core/index.ts";
-import { always } from "../../always.ts";
+import { always } from "../../support/always.ts";
 import { play, puppet, type Puppet } from "./puppet.ts";
 import * as fc from "fast-check";
 

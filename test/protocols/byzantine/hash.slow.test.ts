@@ -4,7 +4,7 @@ import { configure } from "safe-stable-stringify";
 import { expect, it } from "vitest";
 import { digestOf, signatures } from "../../../src/protocols/byzantine/index.ts";
 import { hashOf } from "../../../src/protocols/byzantine/signatures.ts";
-import { always } from "../../always.ts";
+import { always } from "../../support/always.ts";
 
 const sortedJson = configure({ deterministic: true }) as (data: unknown) => string;
 

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { always } from "../../always.ts";
+import { always } from "../../support/always.ts";
 import {
   compareBallots,
   formatBallot,

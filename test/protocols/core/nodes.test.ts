@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
-import { always } from "../../always.ts";
+import { always } from "../../support/always.ts";
 import { nodes, withNode, type NodeSet } from "../../../src/protocols/core/index.ts";
 
 const gather = (members: readonly number[]): NodeSet => members.reduce<NodeSet>(withNode, []);

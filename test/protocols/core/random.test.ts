@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { always } from "../../always.ts";
+import { always } from "../../support/always.ts";
 import { createRandom, nodes, seconds, type Random } from "../../../src/protocols/core/index.ts";
 
 const draws = (random: Random, count = 8): readonly number[] =>

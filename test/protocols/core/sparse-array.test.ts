@@ -11,7 +11,7 @@ import {
   withoutItem,
   type SparseArray,
 } from "../../../src/protocols/core/index.ts";
-import { always } from "../../always.ts";
+import { always } from "../../support/always.ts";
 
 const arrayOf = (entries: Iterable<readonly [number, string]>): SparseArray<string> => {
   let array: SparseArray<string> = emptyArray;

@@ -8,7 +8,7 @@ import {
   type FastPaxos,
   type FastQuorums,
 } from "../../../src/protocols/fast-paxos/index.ts";
-import type { Candidate } from "../../conformance/consensus.ts";
+import type { Candidate } from "../conformance/consensus.ts";
 
 export type V = FastPaxos<string>;
 

@@ -1,4 +1,4 @@
-import { multiPaxosModel, type LogBounds } from "../../../src/course/verify/index.ts";
+import { multiPaxosModel, type LogBounds } from "../../../src/tools/verify/index.ts";
 import type { Model } from "../../../src/engine/check/index.ts";
 import type { Ballot, Protocol } from "../../../src/protocols/core/index.ts";
 import { lettersAt } from "../letters.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Configuration } from "../../../src/protocols/multi-paxos/index.ts";
-import { expectTrialPasses, inStorms } from "../../conformance/log-suite.ts";
-import { mapCandidate } from "../../conformance/multi-paxos-candidate.ts";
+import { expectTrialPasses, inStorms } from "../conformance/log-suite.ts";
+import { mapCandidate } from "../conformance/multi-paxos-candidate.ts";
 import { after, ask, campaign, decisions, lettersOn, promise, start, sentTo } from "./letters.ts";
 
 type Chapter = NonNullable<Configuration["without"]>[number];

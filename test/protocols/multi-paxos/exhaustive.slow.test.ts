@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { oneAcceptorModel, shortLogModel } from "../../../src/course/verify/index.ts";
+import { oneAcceptorModel, shortLogModel } from "../../../src/tools/verify/index.ts";
 import { explore } from "../../../src/engine/check/index.ts";
 import { noOp } from "../../../src/protocols/multi-paxos/index.ts";
 import { expectHolds } from "../explored.ts";

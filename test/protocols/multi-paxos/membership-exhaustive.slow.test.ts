@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { multiPaxosModel } from "../../../src/course/verify/index.ts";
+import { multiPaxosModel } from "../../../src/tools/verify/index.ts";
 import { explore, type Model } from "../../../src/engine/check/index.ts";
 import { majority } from "../../../src/protocols/core/index.ts";
 import type { Configuration } from "../../../src/protocols/multi-paxos/index.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { solutions, type WrittenMove } from "../../course/board/solutions.ts";
+import { solutions, type WrittenMove } from "../../course/levels/solutions.ts";
 import { A, B, K, pictured } from "../pictured.ts";
 
 const win = solutions[8]!;

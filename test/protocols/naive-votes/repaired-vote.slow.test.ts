@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { verify } from "../../../src/course/verify/index.ts";
+import { verify } from "../../../src/tools/verify/index.ts";
 import { milliseconds, nodes } from "../../../src/protocols/core/index.ts";
 import type { Model } from "../../../src/protocols/core/model.ts";
 import {
@@ -8,7 +8,7 @@ import {
   type RepairedVote,
   type VotingRules,
 } from "../../../src/protocols/naive-votes/index.ts";
-import { allRules } from "../../../src/course/deprecated/protocols/naive-votes.ts";
+import { allRules } from "../../../src/api/deprecated/protocols/naive-votes.ts";
 import { agreement, validity } from "../../../src/protocols/properties/index.ts";
 
 /** Each proposer makes one attempt. */

@@ -1,5 +1,5 @@
 import { withInitialDisks } from "../../../src/course/scenarios/index.ts";
-import { raftModel } from "../../../src/course/verify/index.ts";
+import { raftModel } from "../../../src/tools/verify/index.ts";
 import type { Model } from "../../../src/engine/check/index.ts";
 import type { NodeId, Protocol } from "../../../src/protocols/core/index.ts";
 import { raftSafety, type PersistentState } from "../../../src/protocols/raft/index.ts";

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { keyValueMap } from "../../../src/protocols/properties/index.ts";
 import { keyValueStore, type KeyValueCommand } from "../../../src/protocols/services/index.ts";
-import { always } from "../../always.ts";
+import { always } from "../../support/always.ts";
 
 // Keys that objects have of their own must be keys like any other.
 const key = fc.constantFrom("x", "y", "constructor", "__proto__");

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { solutions, type WrittenMove } from "../../course/board/solutions.ts";
+import { solutions, type WrittenMove } from "../../course/levels/solutions.ts";
 import { brokenPromise } from "../../released/paxos-levels.ts";
 import { A, B, K, pictured, picturedIn } from "../pictured.ts";
 

@@ -1,5 +1,5 @@
 import { describe, it } from "vitest";
-import { replicationModel } from "../../../src/course/verify/index.ts";
+import { replicationModel } from "../../../src/tools/verify/index.ts";
 import type { Model } from "../../../src/engine/check/index.ts";
 import { emptyArray, type Protocol } from "../../../src/protocols/core/index.ts";
 import { expectBroken, expectHolds } from "../explored.ts";

@@ -1,5 +1,5 @@
 import { describe, it } from "vitest";
-import { zabModel, type ZabBounds } from "../../../src/course/verify/index.ts";
+import { zabModel, type ZabBounds } from "../../../src/tools/verify/index.ts";
 import type { Model } from "../../../src/engine/check/index.ts";
 import { itemsFrom } from "../../../src/protocols/core/index.ts";
 import { compareZxids, zab, type Rules, type Zab } from "../../../src/protocols/zab/index.ts";

@@ -1,5 +1,5 @@
 import { describe, vi } from "vitest";
-import { moreExamples } from "../../always.ts";
+import { moreExamples } from "../../support/always.ts";
 
 vi.stubEnv(moreExamples, "1");
 

@@ -5,15 +5,15 @@
  */
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { readNotebook, runNotebook, type Notebook } from "../../../src/notebook/ipynb/index.ts";
-import { findKernelSpec } from "../../../src/notebook/kernel/client/index.ts";
-import type { LessonFile } from "../../../src/programs/lab/server/lessons/catalogue.ts";
-import { lessonCells } from "../../../src/programs/lab/shared/cells.ts";
-import { openCopy, savedCopy, workingCopy } from "../../../src/programs/lab/shared/merge.ts";
-import { sampled } from "../../always.ts";
-import { folderOfTest } from "../../folders.ts";
-import { needs, whyNoHistory } from "../../needs.ts";
-import { inTurn } from "../../turns.ts";
+import { readNotebook, runNotebook, type Notebook } from "../../../src/kernel/ipynb/index.ts";
+import { findKernelSpec } from "../../../src/kernel/client/index.ts";
+import type { LessonFile } from "../../../src/lab/server/lessons/catalogue.ts";
+import { lessonCells } from "../../../src/lab/shared/cells.ts";
+import { openCopy, savedCopy, workingCopy } from "../../../src/lab/shared/merge.ts";
+import { sampled } from "../../support/always.ts";
+import { folderOfTest } from "../../support/folders.ts";
+import { needs, whyNoHistory } from "../../support/needs.ts";
+import { inTurn } from "../../support/turns.ts";
 import { releases, writeReleased } from "./course.ts";
 import { lessonsIn, todaysLessons } from "./outcome.ts";
 

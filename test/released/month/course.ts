@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { mkdir, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { packageRoot } from "../../../src/programs/study/package-root.ts";
+import { packageRoot } from "../../../src/judge/study/package-root.ts";
 
 /** The releases in which running a cell counted as progress. */
 export const withoutProgressFormat: readonly [string, ...string[]] = [

@@ -1,11 +1,11 @@
 import { readFile, writeFile } from "node:fs/promises";
-import { readQuestion } from "../../../src/notebook/ipynb/question.ts";
-import type { LessonCell } from "../../../src/programs/lab/host/lessons.ts";
-import { Catalogue, type LessonFile } from "../../../src/programs/lab/server/lessons/catalogue.ts";
-import { lessonCells } from "../../../src/programs/lab/shared/cells.ts";
-import { namesIn } from "../../../src/programs/lab/shared/needed-cells.ts";
-import { CopiesOnDisk } from "../../../src/programs/lab/server/work-folder.ts";
-import { WorkingCopies } from "../../../src/programs/lab/shared/working-copies.ts";
+import { readQuestion } from "../../../src/kernel/ipynb/question.ts";
+import type { LessonCell } from "../../../src/lab/host/lessons.ts";
+import { Catalogue, type LessonFile } from "../../../src/lab/server/lessons/catalogue.ts";
+import { lessonCells } from "../../../src/lab/shared/cells.ts";
+import { namesIn } from "../../../src/lab/shared/needed-cells.ts";
+import { CopiesOnDisk } from "../../../src/lab/server/work-folder.ts";
+import { WorkingCopies } from "../../../src/lab/shared/working-copies.ts";
 
 /** What a learner has left in a lesson. */
 export interface Deed {

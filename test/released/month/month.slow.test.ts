@@ -3,18 +3,18 @@ import { cp, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { type Cell, type Notebook } from "../../../src/notebook/ipynb/index.ts";
-import { titlesIn } from "../../../src/notebook/ipynb/markdown.ts";
-import type { LessonFile } from "../../../src/programs/lab/server/lessons/catalogue.ts";
-import { Catalogue } from "../../../src/programs/lab/server/lessons/catalogue.ts";
-import { CopiesOnDisk } from "../../../src/programs/lab/server/work-folder.ts";
-import { lessonCells } from "../../../src/programs/lab/shared/cells.ts";
-import { errataOf } from "../../../src/programs/lab/shared/errata.ts";
-import { sectionState, splitIntoSections, toSectionCell } from "../../../src/programs/lab/shared/sections.ts";
-import { WorkingCopies } from "../../../src/programs/lab/shared/working-copies.ts";
-import { readPlan } from "../../../src/programs/workshop/plan.ts";
-import { folderOfSuite, folderOfTest } from "../../folders.ts";
-import { inTurn } from "../../turns.ts";
+import { type Cell, type Notebook } from "../../../src/kernel/ipynb/index.ts";
+import { titlesIn } from "../../../src/kernel/ipynb/markdown.ts";
+import type { LessonFile } from "../../../src/lab/server/lessons/catalogue.ts";
+import { Catalogue } from "../../../src/lab/server/lessons/catalogue.ts";
+import { CopiesOnDisk } from "../../../src/lab/server/work-folder.ts";
+import { lessonCells } from "../../../src/lab/shared/cells.ts";
+import { errataOf } from "../../../src/lab/shared/errata.ts";
+import { sectionState, splitIntoSections, toSectionCell } from "../../../src/lab/shared/sections.ts";
+import { WorkingCopies } from "../../../src/lab/shared/working-copies.ts";
+import { readPlan } from "../../../src/workshop/plan.ts";
+import { folderOfSuite, folderOfTest } from "../../support/folders.ts";
+import { inTurn } from "../../support/turns.ts";
 import { releases, writeReleased } from "./course.ts";
 import type { Deed } from "./learner.ts";
 import {
@@ -27,7 +27,7 @@ import {
   type Copies,
   type Month,
 } from "./outcome.ts";
-import { needs, whyNoHistory } from "../../needs.ts";
+import { needs, whyNoHistory } from "../../support/needs.ts";
 
 const lessons = await lessonsIn(todaysLessons);
 const monthsFolder = folderOfSuite();

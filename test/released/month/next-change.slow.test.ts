@@ -2,9 +2,9 @@ import { cp, mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { writeNotebook, type Cell, type Notebook } from "../../../src/notebook/ipynb/index.ts";
+import { writeNotebook, type Cell, type Notebook } from "../../../src/kernel/ipynb/index.ts";
 import { createRandom, type Random } from "../../../src/protocols/core/index.ts";
-import type { LessonFile } from "../../../src/programs/lab/server/lessons/catalogue.ts";
+import type { LessonFile } from "../../../src/lab/server/lessons/catalogue.ts";
 import { study, type Deed } from "./learner.ts";
 import { copiesIn, lessonsIn, outcomeOf, todaysLessons, update, type Copies } from "./outcome.ts";
 

@@ -1,20 +1,15 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { readNotebook, withIds, type Cell, type Notebook } from "../../../src/notebook/ipynb/index.ts";
-import { readQuestion } from "../../../src/notebook/ipynb/question.ts";
-import { Catalogue, type LessonFile } from "../../../src/programs/lab/server/lessons/catalogue.ts";
-import {
-  currentChoice,
-  formerChoicesOf,
-  lessonCells,
-  ourMetadata,
-} from "../../../src/programs/lab/shared/cells.ts";
-import { namesIn } from "../../../src/programs/lab/shared/needed-cells.ts";
-import { packageRoot } from "../../../src/programs/study/package-root.ts";
+import { readNotebook, withIds, type Cell, type Notebook } from "../../../src/kernel/ipynb/index.ts";
+import { readQuestion } from "../../../src/kernel/ipynb/question.ts";
+import { Catalogue, type LessonFile } from "../../../src/lab/server/lessons/catalogue.ts";
+import { currentChoice, formerChoicesOf, lessonCells, ourMetadata } from "../../../src/lab/shared/cells.ts";
+import { namesIn } from "../../../src/lab/shared/needed-cells.ts";
+import { packageRoot } from "../../../src/judge/study/package-root.ts";
 import { withoutProgressFormat, writeReleased } from "./course.ts";
 import { study, type Deed } from "./learner.ts";
-import { CopiesOnDisk } from "../../../src/programs/lab/server/work-folder.ts";
-import { WorkingCopies } from "../../../src/programs/lab/shared/working-copies.ts";
+import { CopiesOnDisk } from "../../../src/lab/server/work-folder.ts";
+import { WorkingCopies } from "../../../src/lab/shared/working-copies.ts";
 
 /** A deed of the learner, and what has become of it in today's course. */
 export interface Outcome extends Deed {

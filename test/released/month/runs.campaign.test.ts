@@ -2,13 +2,13 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { runNotebook, type Notebook } from "../../../src/notebook/ipynb/index.ts";
-import { findKernelSpec } from "../../../src/notebook/kernel/client/index.ts";
-import { lessonCells } from "../../../src/programs/lab/shared/cells.ts";
-import { findDependencies } from "../../../src/programs/lab/shared/needed-cells.ts";
+import { runNotebook, type Notebook } from "../../../src/kernel/ipynb/index.ts";
+import { findKernelSpec } from "../../../src/kernel/client/index.ts";
+import { lessonCells } from "../../../src/lab/shared/cells.ts";
+import { findDependencies } from "../../../src/lab/shared/needed-cells.ts";
 import { releases } from "./course.ts";
 import { lessonsIn, monthWith, todaysLessons, update, type Copies } from "./outcome.ts";
-import { needs, whyNoHistory } from "../../needs.ts";
+import { needs, whyNoHistory } from "../../support/needs.ts";
 
 /** Lessons of which the course has changed much since the first of these releases. */
 const lessons = ["00-welcome", "03-failures", "05-multi-paxos"];

@@ -14,7 +14,7 @@ export const recordedOutputs = (release: string): Observations =>
 
 /** Observes every output of the built clone at `root`. What it stores on the way stays in `folder`. */
 export async function observeOutputs(root: string, folder: string, share = chains): Promise<Observations> {
-  const place: Place = { program: join(root, "dist/programs/cli/bin.js"), folder };
+  const place: Place = { program: join(root, "dist/cli/bin.js"), folder };
   cpSync(join(import.meta.dirname, "inputs"), folder, { recursive: true });
   writeSubmissions(root, folder);
   const served = { ...(await observeLab(place)), ...(await observeWorkshop(place)) };

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { packageRoot } from "../../../src/programs/study/package-root.ts";
-import { inTurn } from "../../turns.ts";
+import { packageRoot } from "../../../src/judge/study/package-root.ts";
+import { inTurn } from "../../support/turns.ts";
 import { breaksBetween } from "./compare.ts";
 import { declarationsOf, recordedDeclarations, type Declarations } from "./declarations.ts";
 import { amended, exceptions } from "./exceptions.ts";

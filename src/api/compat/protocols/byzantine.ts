@@ -29,4 +29,4 @@ export {
   /** @internal */ silent,
   /** @internal */ slow,
   /** @internal */ voteLies,
-} from "../../../course/deprecated/protocols/byzantine.ts";
+} from "../../deprecated/protocols/byzantine.ts";

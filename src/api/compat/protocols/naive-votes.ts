@@ -15,4 +15,4 @@ export {
   /** @internal */ type Voter,
   /** @internal */ type VotingRules,
 } from "../../../protocols/naive-votes/index.ts";
-export { /** @internal */ allRules } from "../../../course/deprecated/protocols/naive-votes.ts";
+export { /** @internal */ allRules } from "../../deprecated/protocols/naive-votes.ts";

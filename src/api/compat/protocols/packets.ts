@@ -8,4 +8,4 @@ export {
   /** @internal */ type Packet,
   /** @internal */ type Packing,
 } from "../../../protocols/packets/index.ts";
-export { /** @internal */ packedPhrases } from "../../../course/deprecated/protocols/packets.ts";
+export { /** @internal */ packedPhrases } from "../../deprecated/protocols/packets.ts";

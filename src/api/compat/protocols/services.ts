@@ -6,4 +6,4 @@ export {
   /** @internal */ payments,
   /** @internal */ totalOf,
 } from "../../../protocols/services/index.ts";
-export { /** @internal */ growthBy } from "../../../course/deprecated/protocols/services.ts";
+export { /** @internal */ growthBy } from "../../deprecated/protocols/services.ts";

@@ -12,4 +12,4 @@ export {
   /** @internal */ singleDecreePhrases,
   /** @internal */ voteIn,
 } from "../../../protocols/single-decree/index.ts";
-export { /** @internal */ promiseIn } from "../../../course/deprecated/protocols/single-decree.ts";
+export { /** @internal */ promiseIn } from "../../deprecated/protocols/single-decree.ts";

@@ -17,4 +17,4 @@ export {
   /** @internal */ wardStakes,
   /** @internal */ withTwins,
 } from "../../../course/systems/chain/index.ts";
-export { /** @internal */ secondBlockScene } from "../../../course/deprecated/systems/chain.ts";
+export { /** @internal */ secondBlockScene } from "../../deprecated/systems/chain.ts";

@@ -28,4 +28,4 @@ export {
 export {
   /** @internal */ cellRules,
   /** @internal */ lateWriteScene,
-} from "../../../course/deprecated/systems/chubby.ts";
+} from "../../deprecated/systems/chubby.ts";

@@ -46,4 +46,4 @@ export {
   /** @internal */ bankStorm,
   /** @internal */ type BankStorm,
   /** @internal */ entriesIn,
-} from "../../../course/deprecated/systems/ledger.ts";
+} from "../../deprecated/systems/ledger.ts";

@@ -5,7 +5,7 @@ export {
   /** @internal */ ownerCrashes,
   /** @internal */ sequencePhrases,
   /** @internal */ takeoverAtNine,
-} from "../../../course/deprecated/systems/notes-on-trial.ts";
+} from "../../deprecated/systems/notes-on-trial.ts";
 export { /** @internal */ anyGroupOf } from "../../../course/scenarios/index.ts";
 export {
   /** @internal */ counting,
@@ -18,7 +18,7 @@ export {
   /** @internal */ powerFailureScene,
   /** @internal */ unpromisedVoteScene,
   /** @internal */ writeWithout,
-} from "../../../course/deprecated/systems/notes-on-trial/scenes.ts";
+} from "../../deprecated/systems/notes-on-trial/scenes.ts";
 export {
   /** @internal */ type Broadcast,
   /** @internal */ broadcasting,
@@ -28,7 +28,7 @@ export {
   /** @internal */ sameLogs,
   /** @internal */ sequence,
   /** @internal */ type Sequence,
-} from "../../../course/deprecated/systems/notes-on-trial/sequence.ts";
+} from "../../deprecated/systems/notes-on-trial/sequence.ts";
 export {
   /** @internal */ lockedLedger,
   /** @internal */ type LockedLedger,
@@ -36,4 +36,4 @@ export {
   /** @internal */ lockPhrases,
   /** @internal */ type LockRules,
   /** @internal */ writesInOrder,
-} from "../../../course/deprecated/systems/notes-on-trial/lock.ts";
+} from "../../deprecated/systems/notes-on-trial/lock.ts";

@@ -13,12 +13,12 @@ export {
   /** @internal */ type RingService,
   /** @internal */ type Settings,
   /** @internal */ type StepContext,
-} from "../../../course/deprecated/systems/ring/vocabulary.ts";
+} from "../../deprecated/systems/ring/vocabulary.ts";
 export {
   /** @internal */ oneAtWork,
   /** @internal */ ringDay,
   /** @internal */ type RingDay,
   /** @internal */ type RingDayOptions,
   /** @internal */ ringNames,
-} from "../../../course/deprecated/systems/ring/scenario.ts";
-export { /** @internal */ ring } from "../../../course/deprecated/systems/ring/node.ts";
+} from "../../deprecated/systems/ring/scenario.ts";
+export { /** @internal */ ring } from "../../deprecated/systems/ring/node.ts";

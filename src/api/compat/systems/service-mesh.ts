@@ -24,4 +24,4 @@ export {
 export {
   /** @internal */ brokenVersionScene,
   /** @internal */ outageBars,
-} from "../../../course/deprecated/systems/service-mesh.ts";
+} from "../../deprecated/systems/service-mesh.ts";

@@ -38,4 +38,4 @@ export {
   /** @internal */ wakingUp,
   /** @internal */ type WatchedNode,
   /** @internal */ zookeeperRoles,
-} from "../../../course/deprecated/systems/zookeeper.ts";
+} from "../../deprecated/systems/zookeeper.ts";

@@ -1,8 +1,8 @@
 import { createRandom } from "../../../protocols/core/index.ts";
-import { deliver } from "../../board/choices.ts";
-import { runOf, take } from "../../board/run.ts";
-import { boardSheet } from "../../board/sheet.ts";
-import type { Sheet } from "../../figures/sheet/index.ts";
+import { deliver } from "../../../tools/board/choices.ts";
+import { runOf, take } from "../../../tools/board/run.ts";
+import { boardSheet } from "../../../tools/board/sheet.ts";
+import type { Sheet } from "../../../figures/sheet/index.ts";
 import type { Table } from "../rule.ts";
 import { requestOf, voteModel } from "../vote/model.ts";
 import { colaba, dadar, voters, type FundVote } from "../vote/protocol.ts";

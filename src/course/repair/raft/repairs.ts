@@ -1,7 +1,7 @@
 /** The rules that the learner supplies after winning levels 10 and 11. */
 import type { Model, NodeId, ProtocolTypes } from "../../../protocols/core/index.ts";
 import { defaultRules, termAt, type Position } from "../../../protocols/raft/index.ts";
-import { disk, modelOf, raftWith } from "../../board/levels/raft-model.ts";
+import { disk, modelOf, raftWith } from "../../levels/raft-model.ts";
 import type { Repair } from "../repair.ts";
 import { lineOf, type Line, type Rule } from "../rule.ts";
 

@@ -1,9 +1,9 @@
 /** "Beat the checker" in a notebook: the game itself, and its judge for rules that are written in cells. */
 import { formatList } from "../../../text/index.ts";
-import { captionOf } from "../../board/captions.ts";
-import { runOf } from "../../board/run.ts";
-import { stillLevel } from "../../board/still.ts";
-import { withDisplay } from "../../figures/index.ts";
+import { captionOf } from "../../../tools/board/captions.ts";
+import { runOf } from "../../../tools/board/run.ts";
+import { stillLevel } from "../../levels/still.ts";
+import { withDisplay } from "../../../figures/index.ts";
 import { openingLevel, openingTitle, unlessNegated, type Attack } from "../repair.ts";
 import { tableOf, tabulate, type Table } from "../rule.ts";
 import { judgeVote } from "./judge.ts";

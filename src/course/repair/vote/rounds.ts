@@ -1,8 +1,8 @@
 /** The script of "Beat the checker". In each round an attack exposes a flaw, and the learner supplies the rule that removes it. */
 import type { Model, NodeId, ProtocolTypes, Script } from "../../../protocols/core/index.ts";
-import { possibleMoves } from "../../board/choices.ts";
-import { withTap } from "../../board/taps.ts";
-import { afterOpening, movesOf, type OpeningMove } from "../../board/levels/puzzle.ts";
+import { possibleMoves } from "../../../tools/board/choices.ts";
+import { withTap } from "../../../tools/board/taps.ts";
+import { afterOpening, movesOf, type OpeningMove } from "../../levels/puzzle.ts";
 import type { Attack, Repair } from "../repair.ts";
 import type { Table } from "../rule.ts";
 import { voteModel, withCrashes, type Attempts } from "./model.ts";

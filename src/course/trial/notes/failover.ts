@@ -14,7 +14,7 @@ import { simulate } from "../../../engine/sim/index.ts";
 import { decide, send, setTimer } from "../../scenarios/effects.ts";
 import { crash, submit } from "../../scenarios/schedule.ts";
 import { andheri, bandra, kurla } from "../../scenarios/wards.ts";
-import { verify } from "../../verify/index.ts";
+import { verify } from "../../../tools/verify/index.ts";
 import { findings, isSafe, noViolationIn, type Finding, type Findings } from "./trial.ts";
 
 /**

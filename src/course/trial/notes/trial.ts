@@ -6,13 +6,18 @@ import {
   type SingleDecree,
 } from "../../../protocols/single-decree/index.ts";
 import { simulate, type Run, type Scheduled } from "../../../engine/sim/index.ts";
-import { mimeBundle, table, withDisplay } from "../../figures/index.ts";
-import { player, type PlayerView } from "../../player/index.ts";
+import { mimeBundle, table, withDisplay } from "../../../figures/index.ts";
+import { player, type PlayerView } from "../../../figures/player/index.ts";
 import { committee, propose } from "../../scenarios/index.ts";
 import { seedsUpTo, sentIn, sumOf } from "../../scenarios/scenario.ts";
 import { crash, steadyNetwork } from "../../scenarios/schedule.ts";
 import { counting, rolesBy, soundPaxosRules, type PaxosRules } from "../../systems/notes-on-trial/paxos.ts";
-import { separateRoles, verify, type SeparateRoles, type VerificationResult } from "../../verify/index.ts";
+import {
+  separateRoles,
+  verify,
+  type SeparateRoles,
+  type VerificationResult,
+} from "../../../tools/verify/index.ts";
 
 type V = SingleDecree<string>;
 

@@ -9,7 +9,7 @@ import {
   type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { logEventIn } from "../../../protocols/multi-paxos/index.ts";
-import { mimeBundle, table, withDisplay } from "../../figures/index.ts";
+import { mimeBundle, table, withDisplay } from "../../../figures/index.ts";
 import type { ComparedSystem } from "../../scenarios/comparison/compared-protocols.ts";
 import { findComparedProtocol } from "../../scenarios/index.ts";
 import { counterSystem, type CounterPaxos } from "../../scenarios/monitoring/clients.ts";

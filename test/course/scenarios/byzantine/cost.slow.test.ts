@@ -5,8 +5,8 @@ import {
   faultTolerantProtocols,
   viewChangeCosts,
 } from "../../../../src/course/scenarios/index.ts";
-import { unsigned } from "../../../../src/course/deprecated/scenarios/byzantine/unsigned.ts";
-import { inTurn } from "../../../turns.ts";
+import { unsigned } from "../../../../src/api/deprecated/scenarios/byzantine/unsigned.ts";
+import { inTurn } from "../../../support/turns.ts";
 
 /** What papers have a command cost that is asked by a client elsewhere, with n replicas. */
 const byHand: Readonly<Record<string, { messages: (n: number) => number; delays: (n: number) => number }>> = {

@@ -11,22 +11,22 @@ import {
   equivocatingProposer,
   lyingAcceptor,
   twoBlocks,
-} from "../../../../src/course/deprecated/scenarios/byzantine/lying-paxos.ts";
-import { lockedAlone } from "../../../../src/course/deprecated/scenarios/byzantine/locked-alone.ts";
+} from "../../../../src/api/deprecated/scenarios/byzantine/lying-paxos.ts";
+import { lockedAlone } from "../../../../src/api/deprecated/scenarios/byzantine/locked-alone.ts";
 import { nightWithLiar, splitByPrimary } from "../../../../src/api/scenarios.ts";
 import { tell, type Trace } from "../../../../src/engine/sim/index.ts";
 import { pbftPhrases, soundRules } from "../../../../src/protocols/pbft/index.ts";
-import { player } from "../../../../src/course/player/index.ts";
-import { counterexample } from "../../../../src/course/verify/counterexample.ts";
+import { player } from "../../../../src/figures/player/index.ts";
+import { counterexample } from "../../../../src/tools/verify/counterexample.ts";
 import { explore, type Model } from "../../../../src/engine/check/index.ts";
 import { milliseconds, type Phrasebook, type ProtocolTypes } from "../../../../src/protocols/core/index.ts";
 import { pbftAmongLiars } from "../../../../src/protocols/pbft/model.ts";
-import { pbftLabels, spaceTime } from "../../../../src/course/figures/index.ts";
-import { equivocating } from "../../../../src/course/deprecated/protocols/byzantine.ts";
+import { pbftLabels, spaceTime } from "../../../../src/figures/index.ts";
+import { equivocating } from "../../../../src/api/deprecated/protocols/byzantine.ts";
 import { pbftLies } from "../../../../src/protocols/pbft/lies.ts";
 import { extendsFrom } from "../../../../src/protocols/hotstuff/blocks.ts";
 import { twoPhases } from "../../../protocols/hotstuff/two-phases.ts";
-import { testsTakeTurns } from "../../../tests-in-turn.ts";
+import { testsTakeTurns } from "../../../support/tests-in-turn.ts";
 
 testsTakeTurns();
 

@@ -4,14 +4,14 @@ import {
   findComparedProtocol,
   randomOutage,
 } from "../../../../src/course/scenarios/index.ts";
-import { compare } from "../../../../src/course/deprecated/scenarios/comparison/compare.ts";
+import { compare } from "../../../../src/api/deprecated/scenarios/comparison/compare.ts";
 import {
   faultKindOf,
   faultKinds,
   randomSchedule,
-} from "../../../../src/course/deprecated/scenarios/comparison/schedule.ts";
+} from "../../../../src/api/deprecated/scenarios/comparison/schedule.ts";
 import { describeSchedule } from "../../../../src/api/scenarios.ts";
-import { testsTakeTurns } from "../../../tests-in-turn.ts";
+import { testsTakeTurns } from "../../../support/tests-in-turn.ts";
 
 testsTakeTurns();
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { logFigure } from "../../../../src/course/figures/index.ts";
+import { logFigure } from "../../../../src/figures/index.ts";
 import type { LedgerCommand } from "../../../../src/protocols/services/index.ts";
 import { historyOnDisk, logEventIn } from "../../../../src/protocols/zab/index.ts";
 import { findComparedProtocol } from "../../../../src/course/scenarios/index.ts";
@@ -7,14 +7,14 @@ import {
   compare,
   raftWithPreVote,
   stopsAfterRepair,
-} from "../../../../src/course/deprecated/scenarios/comparison/compare.ts";
+} from "../../../../src/api/deprecated/scenarios/comparison/compare.ts";
 import {
   deposedLeader,
   deposedLeaderMoments as moments,
   type WardZab,
-} from "../../../../src/course/deprecated/scenarios/comparison/deposed-leader.ts";
-import { onePayment } from "../../../../src/course/deprecated/scenarios/comparison/one-payment.ts";
-import { quorumsLeft } from "../../../../src/course/deprecated/scenarios/quorums.ts";
+} from "../../../../src/api/deprecated/scenarios/comparison/deposed-leader.ts";
+import { onePayment } from "../../../../src/api/deprecated/scenarios/comparison/one-payment.ts";
+import { quorumsLeft } from "../../../../src/api/deprecated/scenarios/quorums.ts";
 import {
   explicit,
   flexible,
@@ -24,7 +24,7 @@ import {
   seconds,
 } from "../../../../src/protocols/core/index.ts";
 import { seedsUpTo } from "../../../../src/course/scenarios/scenario.ts";
-import { testsTakeTurns } from "../../../tests-in-turn.ts";
+import { testsTakeTurns } from "../../../support/tests-in-turn.ts";
 
 testsTakeTurns();
 

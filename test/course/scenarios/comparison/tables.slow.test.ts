@@ -5,7 +5,7 @@ import {
   commitTrial,
   comparedProtocols,
 } from "../../../../src/course/scenarios/index.ts";
-import type { FactRow } from "../../../../src/course/deprecated/scenarios/comparison/compare.ts";
+import type { FactRow } from "../../../../src/api/deprecated/scenarios/comparison/compare.ts";
 import {
   comparisonTable,
   faultToleranceTable,
@@ -14,7 +14,7 @@ import {
   zabAgainstPaxos,
 } from "../../../../src/api/scenarios.ts";
 import { seedsUpTo } from "../../../../src/course/scenarios/scenario.ts";
-import { testsTakeTurns } from "../../../tests-in-turn.ts";
+import { testsTakeTurns } from "../../../support/tests-in-turn.ts";
 
 testsTakeTurns();
 

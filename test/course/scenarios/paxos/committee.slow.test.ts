@@ -12,10 +12,10 @@ import {
   pumps,
   restart,
 } from "../../../../src/course/scenarios/index.ts";
-import { bmcStorm } from "../../../../src/course/deprecated/scenarios/paxos/fault-run.ts";
-import { bmcTakeover } from "../../../../src/course/deprecated/scenarios/paxos/takeover.ts";
-import { deliverLetters, successionIn } from "../../../../src/course/deprecated/scenarios/paxos/committee.ts";
-import { searchSeeds } from "../../../../src/course/deprecated/scenarios/search-seeds.ts";
+import { bmcStorm } from "../../../../src/api/deprecated/scenarios/paxos/fault-run.ts";
+import { bmcTakeover } from "../../../../src/api/deprecated/scenarios/paxos/takeover.ts";
+import { deliverLetters, successionIn } from "../../../../src/api/deprecated/scenarios/paxos/committee.ts";
+import { searchSeeds } from "../../../../src/api/deprecated/scenarios/search-seeds.ts";
 import { explainViolation } from "../../../../src/api/scenarios.ts";
 import { seedsUpTo } from "../../../../src/course/scenarios/scenario.ts";
 import { takesFirstReport } from "../../../../src/course/scenarios/paxos/roles.ts";

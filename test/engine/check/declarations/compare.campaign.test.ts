@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { inTurn } from "../../../turns.ts";
+import { inTurn } from "../../../support/turns.ts";
 import { compareSeeds } from "./compare.ts";
 
 /** To divide the campaign among machines, give each a range of seeds, such as PAXOSLAB_SEEDS=0-50000. The end is exclusive. */

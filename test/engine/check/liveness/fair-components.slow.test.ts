@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { fairComponents, type FairGraph } from "../../../../src/engine/check/liveness/fair-components.ts";
-import { always } from "../../../always.ts";
+import { always } from "../../../support/always.ts";
 import { naiveFairStates } from "./naive-fairness.ts";
 
 interface Drawn {

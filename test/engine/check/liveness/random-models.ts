@@ -8,7 +8,7 @@ import {
   type Model,
 } from "../../../../src/engine/check/index.ts";
 import { isWithin } from "../../../../src/engine/check/reference/actions.ts";
-import { alwaysInTurn } from "../../../always.ts";
+import { alwaysInTurn } from "../../../support/always.ts";
 import { randomModel, type Nonsense } from "../random-model.ts";
 import { naiveLiveness, type Verdict } from "./naive-liveness.ts";
 

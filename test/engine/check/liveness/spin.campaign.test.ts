@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { explore, type Model } from "../../../../src/engine/check/index.ts";
 import type { Effect, Protocol } from "../../../../src/protocols/core/index.ts";
-import { needs, whyNoProgram } from "../../../needs.ts";
+import { needs, whyNoProgram } from "../../../support/needs.ts";
 
 /** Node 0 is what the question is about; its state says whether that has happened. */
 interface Story {

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
-import { edited, type Edit } from "../../../mutants/plain/listings.ts";
-import { inTurn } from "../../../turns.ts";
+import { edited, type Edit } from "../../mutants/plain/listings.ts";
+import { inTurn } from "../../../support/turns.ts";
 import { compareSymmetric } from "./compare-symmetric.ts";
 import { compareSeeds } from "./compare.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { inTurn } from "../../../turns.ts";
+import { inTurn } from "../../../support/turns.ts";
 import { compare } from "./compare.ts";
 
 const batch = 500;

@@ -1,5 +1,5 @@
 // Judges `verify` by a naive search that knows which object each value is, and by the simulator.
-import { asStorms, refereeOf, verify } from "../../../../src/course/verify/index.ts";
+import { asStorms, refereeOf, verify } from "../../../../src/tools/verify/index.ts";
 import {
   explore,
   initialOutcome,

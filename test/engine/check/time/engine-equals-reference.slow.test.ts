@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { explorer, initialOutcome, type Model, type Report } from "../../../../src/engine/check/index.ts";
 import { naiveExplorer } from "../naive.ts";
 import { isWithin } from "../../../../src/engine/check/reference/actions.ts";
-import { always } from "../../../always.ts";
+import { always } from "../../../support/always.ts";
 import { randomModel, type Nonsense } from "../random-model.ts";
 
 const limits = { depth: 5 };

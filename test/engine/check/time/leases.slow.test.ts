@@ -7,7 +7,7 @@ import {
   type Property,
   type Protocol,
 } from "../../../../src/protocols/core/index.ts";
-import { inTurn } from "../../../turns.ts";
+import { inTurn } from "../../../support/turns.ts";
 
 /** A server lends a lock for 100 ms, and workers use it. */
 interface Lease {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { counterexample } from "../../../../src/course/verify/index.ts";
+import { counterexample } from "../../../../src/tools/verify/index.ts";
 import { explore, type Model } from "../../../../src/engine/check/index.ts";
 import {
   milliseconds as ms,

@@ -10,9 +10,9 @@ import {
 } from "../../../../src/engine/check/index.ts";
 import { isWithin } from "../../../../src/engine/check/reference/actions.ts";
 import type { ProtocolTypes } from "../../../../src/protocols/core/index.ts";
-import { playIn } from "../../../../src/course/verify/index.ts";
-import { always } from "../../../always.ts";
-import { plantedBugs, rightProtocols } from "../../../mutants/own-protocols/bank.ts";
+import { playIn } from "../../../../src/tools/verify/index.ts";
+import { always } from "../../../support/always.ts";
+import { plantedBugs, rightProtocols } from "../../mutants/own-protocols/bank.ts";
 import { randomModel } from "../random-model.ts";
 
 describe("random walks", () => {

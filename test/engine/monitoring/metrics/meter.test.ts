@@ -15,7 +15,7 @@ import {
   type Network,
 } from "../../../../src/engine/sim/index.ts";
 import { answer, ask, ballot, crash, send, sketchLens, traceOf, type SketchEvent } from "../hand-made.ts";
-import { always } from "../../../always.ts";
+import { always } from "../../../support/always.ts";
 
 const ms = milliseconds(1);
 const proposalsOf = (...events: readonly SketchEvent[]) => measure(traceOf(...events), sketchLens).proposals;

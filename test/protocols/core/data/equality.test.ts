@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { compareData, dataKey, orderedKey, sameData } from "../../../../src/protocols/core/index.ts";
-import { always } from "../../../always.ts";
+import { always } from "../../../support/always.ts";
 
 /** Removes the differences that do not count, so that Node's own comparison can serve as the reference. */
 function normal(data: unknown): unknown {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { groupedBy, formatData, requireCounts } from "../../../../src/protocols/core/index.ts";
 import * as fc from "fast-check";
-import { always } from "../../../always.ts";
+import { always } from "../../../support/always.ts";
 
 it.each([
   [

@@ -11,7 +11,7 @@ import {
   type KeyValueResult,
   type SequentialSpecification,
 } from "../../../../src/protocols/properties/index.ts";
-import { alwaysInTurn } from "../../../always.ts";
+import { alwaysInTurn } from "../../../support/always.ts";
 import { histories, subjects } from "./histories.ts";
 
 type KeyValueCall = Call<KeyValueOperation, KeyValueResult>;

@@ -11,9 +11,9 @@ import {
   type RegisterOperation,
   type RegisterResult,
 } from "../../../../src/protocols/properties/index.ts";
-import { historyThrough } from "../../../../src/course/deprecated/protocols/properties/histories.ts";
-import { always } from "../../../always.ts";
-import { testsTakeTurns } from "../../../tests-in-turn.ts";
+import { historyThrough } from "../../../../src/api/deprecated/protocols/properties/histories.ts";
+import { always } from "../../../support/always.ts";
+import { testsTakeTurns } from "../../../support/tests-in-turn.ts";
 import { subjects, type Subject } from "./histories.ts";
 
 testsTakeTurns();

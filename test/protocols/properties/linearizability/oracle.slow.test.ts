@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { always, alwaysInTurn } from "../../../always.ts";
+import { always, alwaysInTurn } from "../../../support/always.ts";
 import { checkLinearizability } from "../../../../src/protocols/properties/index.ts";
 import { isAllowed, isLinearizableByBruteForce, keepsRealTime } from "./brute-force.ts";
 import { histories, subjects } from "./histories.ts";

@@ -16,7 +16,7 @@ import {
   type Transaction,
   type TransactionStep,
 } from "../../../../src/protocols/properties/index.ts";
-import { always, alwaysInTurn } from "../../../always.ts";
+import { always, alwaysInTurn } from "../../../support/always.ts";
 import { isAllowed, keepsRealTime } from "./brute-force.ts";
 
 /** The same specification without its shortcut: the checker always has to search. */

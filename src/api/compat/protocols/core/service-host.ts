@@ -3,7 +3,7 @@ export {
   /** @deprecated No supported replacement. */ served,
   /** @deprecated No supported replacement. */ welcome,
   /** @deprecated No supported replacement. */ type Welcome,
-} from "../../../../course/deprecated/protocols/service-host.ts";
+} from "../../../deprecated/protocols/service-host.ts";
 export {
   /** @deprecated No supported replacement. */ waitingCommands as wishesIn,
 } from "../../../../protocols/core/index.ts";

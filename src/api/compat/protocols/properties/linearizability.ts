@@ -19,6 +19,4 @@ export {
   /** @internal */ transactions,
   /** @internal */ type TransactionStep,
 } from "../../../../protocols/properties/index.ts";
-export {
-  /** @internal */ historyThrough,
-} from "../../../../course/deprecated/protocols/properties/histories.ts";
+export { /** @internal */ historyThrough } from "../../../deprecated/protocols/properties/histories.ts";

@@ -5,12 +5,10 @@ export {
   /** @internal */ sessionHistory,
   /** @internal */ type SessionLens,
 } from "../../../../protocols/properties/index.ts";
-export {
-  /** @internal */ linearizableSessions,
-} from "../../../../course/deprecated/protocols/properties/histories.ts";
+export { /** @internal */ linearizableSessions } from "../../../deprecated/protocols/properties/histories.ts";
 export {
   /** @internal */ moneyConserved,
   /** @internal */ type MoneyEntry,
   /** @internal */ type MoneyEvent,
   /** @internal */ type MoneyLens,
-} from "../../../../course/deprecated/protocols/properties/money.ts";
+} from "../../../deprecated/protocols/properties/money.ts";

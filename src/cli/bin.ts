@@ -1,0 +1,9 @@
+#!/usr/bin/env node
+/**
+ * The entry point of `paxoslab`. It may start on an old Node, so everything else is imported after the version check.
+ */
+import { ensureNewNode } from "../platform/runtime/node.js";
+
+await ensureNewNode();
+const { main } = await import("./main.ts");
+await main(process.argv.slice(2));

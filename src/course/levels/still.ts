@@ -1,0 +1,69 @@
+import { escapeXml } from "../../text/index.ts";
+import { embeddedScript, withDisplay } from "../../figures/index.ts";
+import { describeSheet, drawSheet } from "../../figures/sheet/index.ts";
+import { imageHtml } from "../../figures/still/image.ts";
+import { stillStageHtml, stillStageRoom } from "../../figures/still/stage.ts";
+import { choicesIn } from "../../tools/board/choices.ts";
+import { offersIn } from "../../tools/board/items.ts";
+import { levelNumbered } from "./catalogue.ts";
+import type { Puzzle } from "./puzzle.ts";
+import { runOf } from "../../tools/board/run.ts";
+import { boardSheet } from "../../tools/board/sheet.ts";
+import { boardView, layOutBoard } from "../../tools/board/view.ts";
+
+/** The lab's default address. */
+const labUrl = "http://127.0.0.1:8227/";
+
+/**
+ * One of the course's levels, in which the learner is the network and breaks a faulty protocol. It displays as a board to
+ * play on, or as a picture in a viewer that runs no scripts.
+ *
+ * @throws RangeError if there is no such level.
+ * @example
+ * show(await level(4));
+ */
+export async function level(number: number): Promise<{ readonly title: string }> {
+  const { title, load } = levelNumbered(number);
+  const puzzle = await load();
+  return stillLevel(number, title, `Level ${number} · ${title}. ${puzzle.goal}`, puzzle);
+}
+
+/** The picture of a game's first position, which the lab or the embedded script replaces with the game that has this number. */
+export function stillLevel(
+  number: number,
+  title: string,
+  heading: string,
+  puzzle: Pick<Puzzle, "briefing" | "model" | "columns" | "ballots" | "bug">,
+): { readonly title: string } {
+  const { briefing, bug } = puzzle;
+  const change = bug?.wrongLine === undefined ? " (struck out)" : `\n+ ${bug.wrongLine}`;
+  const lines = bug?.correctLine ? `- ${bug.correctLine}${change}` : bug?.wrongLine;
+  const diff = bug ? [`${bug.where}:\n${lines}`] : [];
+  const url = `${labUrl}#level-${number}`;
+  return withDisplay({ title }, () => ({
+    "text/html":
+      `<div class="paxoslab-level" data-level="${number}"><p><strong>${escapeXml(heading)}</strong></p><p>${escapeXml(briefing)}</p>` +
+      diff.map((text) => `<pre>${escapeXml(text)}</pre>`).join("") +
+      pictureOf(puzzle) +
+      `<p>This is only a picture of the game. Run the cell to play it, or <a href="${url}">open it in the lab</a>.</p>` +
+      `${embeddedScript("levels")}</div>`,
+    "text/plain": [
+      heading,
+      briefing,
+      ...diff,
+      `To play, start the lab with "npx paxoslab lab", and open ${url}`,
+    ].join("\n\n"),
+  }));
+}
+
+function pictureOf({ model, columns, ballots }: Pick<Puzzle, "model" | "columns" | "ballots">): string {
+  const run = runOf(model);
+  const view = boardView(run, [], offersIn(run, choicesIn(run)));
+  if (ballots === undefined) return stillStageHtml(view, layOutBoard(view, { ...stillStageRoom, columns }));
+  const { sheet } = boardSheet(run, view.items, 0, { ballots });
+  const alt = describeSheet(sheet).join(" ");
+  return imageHtml(
+    drawSheet(sheet, { title: "The votes", alt, width: stillStageRoom.width, values: view.values }),
+    alt,
+  );
+}

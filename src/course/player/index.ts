@@ -1,5 +1,0 @@
-export type { Playback, Move } from "../figures/playback/data.ts";
-export type { PlayerOptions } from "./options.ts";
-export { Anomalies, duplicateMark } from "./anomalies.ts";
-export { type DebugRun, debugPlaybackOf } from "./debug.ts";
-export { counterexamplePlaybackOf, player, type PlayerView, playbackOf } from "./player.ts";

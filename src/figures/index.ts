@@ -1,0 +1,110 @@
+/** Figures of runs as plain data, and `show` to display them in any host. */
+export { type BlockTreeOptions, blockTree } from "./block-tree/index.ts";
+export { chamberFigure } from "./chamber/index.ts";
+export {
+  type ExplorerData,
+  type NodeCondition,
+  type ExplorerMessage,
+  type ExplorerState,
+  type ExplorerEvent,
+} from "./explorer.ts";
+export type {
+  Figure,
+  PlotlyFigure,
+  SpaceTimeFigure,
+  TimelineFigure,
+  LogFigure,
+  SheetFigure,
+  TreeFigure,
+  TableFigure,
+  Cell,
+} from "./figure.ts";
+export { historyTimeline, type HistoryOptions } from "./history/index.ts";
+export { type KnobRange, knob, type Knob, type KnobValue, type KnobValues } from "./knobs/index.ts";
+export { fastPaxosLabels, pbftLabels } from "./labels.ts";
+export {
+  logFigure,
+  type LogReader,
+  type LogOnDisk,
+  type LogEntry,
+  type LogOptions,
+  type SlotSpan,
+  type Moment,
+  type LogTerms,
+  paxosLogTerms,
+  raftLogTerms,
+} from "./log/index.ts";
+export {
+  flightsOf,
+  type Flight,
+  type FlightEnd,
+  paxosRoles,
+  type MessageRole,
+  type MessageRoles,
+  type Phase,
+} from "./messages.ts";
+export {
+  spaceTimeHtml,
+  type MimeBundle,
+  mimeBundle,
+  plotlyHtml,
+  displayOf,
+  withDisplay,
+  tableText,
+  embeddedScript,
+  installedText,
+} from "./mime.ts";
+export { type ClusterRecord, clusterTimeline } from "./plotly/cluster-timeline.ts";
+export { type CurvesOptions, type TimesToDecide, timeToDecide } from "./plotly/decision-curves.ts";
+export { commonMembers } from "./plotly/common-members.ts";
+export { type MessageChartOptions, messagesByKind } from "./plotly/messages-by-kind.ts";
+export { type AlarmTimelineOptions, alarmTimeline, latencyHistogram } from "./plotly/monitoring.ts";
+export { type Scores, scoresChart, scoresTable } from "./plotly/scores.ts";
+export { type Span, type SpanMark, type SpansOptions, spanChart } from "./plotly/spans.ts";
+export { findHost, show, type ShowOptions, type Host } from "./show.ts";
+export { spaceTime, type SpaceTimeOptions } from "./space-time/index.ts";
+export { type AgainstOptions, sweepLines, sweepBars } from "../experiments/charts/against.ts";
+export {
+  figureOf,
+  sweepTable,
+  type SpreadOptions,
+  sweepDistribution,
+} from "../experiments/charts/figure-of.ts";
+export { table, summary } from "./table.ts";
+export { shortened, defaultLabels, type Words } from "./words.ts";
+export type {
+  Playback,
+  Situation,
+  Ending,
+  Move,
+  Sent,
+  Letter,
+  PlayerCard,
+  Fact,
+  BrokenRule,
+  Debug,
+  Strike,
+} from "./playback/data.ts";
+export { diagramMime, type Diagram, tipStyle } from "./diagram.ts";
+export { describeChanges, describeResult } from "./space-time/changes.ts";
+export { type Milestone, viewOf } from "./space-time/view.ts";
+export { formatKnob, valueOf, knobMime, withKnobValues, type Rerun } from "./knobs/knob.ts";
+export { allStyles } from "./all-styles.ts";
+export { style, themeInShadow } from "./styles.ts";
+export { judgedStyle, runsStyle, verdictStyle } from "./verdict-style.ts";
+export { drawSteps } from "./space-time/by-steps.ts";
+export type { SteppedRun } from "./space-time/step-layout.ts";
+export {
+  applyChanges,
+  childrenOf,
+  expandTrees,
+  formatTree,
+  isSameTree,
+  type Tree,
+} from "./playback/trees.ts";
+export { element } from "./space-time/svg.ts";
+export { playbackHtml } from "./playback/html.ts";
+export type { HistoryFault } from "./history/view.ts";
+export { type Listing, type Method, sheetAt, type StoredSheets } from "./playback/listing.ts";
+export { changesIn } from "./playback/changes.ts";
+export { voteSheet, type VoteSheetOptions } from "./sheet/index.ts";

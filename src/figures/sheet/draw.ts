@@ -1,0 +1,43 @@
+/** A sheet as a figure, with a title and a legend. */
+import { formatCount } from "../../text/index.ts";
+import { drawCaption, drawHeading, drawPage } from "../space-time/canvas.ts";
+import { element, round } from "../space-time/svg.ts";
+import { layOutSheet } from "./layout.ts";
+import { legendOf } from "./legend.ts";
+import { sheetStyle } from "./marks.ts";
+import type { Sheet } from "./sheet.ts";
+import { drawTable, heightOf, type Scene } from "./table.ts";
+import { describeBrokenRules } from "./words.ts";
+
+export interface SheetLook extends Pick<Scene, "values"> {
+  readonly title: string;
+  readonly alt: string;
+  readonly width: number;
+}
+
+export function drawSheet(sheet: Sheet, { title, alt, width: maxWidth, values }: SheetLook): string {
+  const scene: Scene = { ...layOutSheet(sheet, maxWidth), sheet, values };
+  const { width, shown } = scene;
+  const heading = drawHeading({ title, subtitle: undefined, legend: legendOf(scene) }, width);
+  const top = heading.bottom + 8;
+  const caption = drawCaption(
+    [scene.isTight ? describeBrokenRules(sheet) : undefined, noteOn(sheet.columns.length - shown.length)],
+    top + heightOf(scene),
+    width,
+  );
+  return drawPage({
+    title,
+    alt,
+    width,
+    height: caption.bottom + 10,
+    style: sheetStyle,
+    content: [
+      heading.svg,
+      element("g", { transform: `translate(0 ${round(top)})` }, drawTable(scene)),
+      caption.svg,
+    ],
+  });
+}
+
+const noteOn = (omitted: number): string | undefined =>
+  omitted === 0 ? undefined : `Not shown, for lack of room: ${formatCount(omitted, "ballot")}.`;

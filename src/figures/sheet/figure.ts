@@ -1,0 +1,109 @@
+import type { Trace } from "../../engine/sim/index.ts";
+import type { ProtocolTypes, QuorumSystem, Time } from "../../protocols/core/index.ts";
+import { formatList } from "../../text/index.ts";
+import type { SheetFigure } from "../figure.ts";
+import { displayable } from "../mime.ts";
+import { narrowWidth } from "../space-time/layout.ts";
+import { valueIn } from "../words.ts";
+import { drawSheet } from "./draw.ts";
+import { historyOf, type History } from "./history.ts";
+import { lensFor } from "./lens.ts";
+import { observersSheet } from "./observer.ts";
+import { proposersSheet } from "./proposer.ts";
+import { distinct, withBox, type Sheet } from "./sheet.ts";
+import { describeSheet } from "./words.ts";
+
+/** The options of `voteSheet`. */
+export interface VoteSheetOptions {
+  readonly title?: string;
+  /** A ballot, as the sheet labels it: `"2:0"`. The sheet then shows only what the promises for it had told its proposer when it proposed. */
+  readonly seenBy?: string;
+  /** The last moment that is drawn. Default: the end of the run. */
+  readonly until?: Time;
+  /** The quorums of your own Paxos. Default: the majorities of the nodes that are sent a *prepare* or an *accept*. */
+  readonly quorums?: QuorumSystem;
+  /** Other names for ballots, as in a proof: `{ "1:0": "b" }`. The other options still use the original labels. */
+  readonly labels?: Readonly<Record<string, string>>;
+  /** Boxes to point out, each with a few words. */
+  readonly rings?: readonly { readonly acceptor: string; readonly ballot: string; readonly text: string }[];
+}
+
+const maxAcceptors = 15;
+
+/**
+ * Draws a run of single-decree Paxos or Fast Paxos as a table of votes, with a row for each acceptor and a column for each ballot.
+ * It says which ballots have chosen a value or still can, and marks a broken rule in red. All of this is derived from the
+ * messages, so it also draws your own Paxos, if that has the messages *prepare*, *promise*, *accept* and *accepted*.
+ *
+ * @throws RangeError if the messages cannot be read, or there are more than 15 acceptors or 100 ballots.
+ * @example
+ * show(voteSheet(run.trace, { seenBy: "1:1" }));
+ */
+export function voteSheet<V extends ProtocolTypes>(
+  trace: Trace<V>,
+  options: VoteSheetOptions = {},
+): SheetFigure {
+  const { seenBy, until = Infinity, quorums, labels = {}, rings = [] } = options;
+  const lens = lensFor(trace, quorums);
+  if (lens.voters.length > maxAcceptors)
+    throw new RangeError(
+      `voteSheet: a sheet has room for ${maxAcceptors} acceptors, but this run has ${lens.voters.length}.`,
+    );
+  const history = historyOf(
+    { names: trace.names, events: trace.events.filter(({ at }) => at <= until) },
+    lens,
+  );
+  if (history.heads.length === 0)
+    throw new RangeError("voteSheet: no ballot has begun in this part of the run.");
+  const own = seenBy === undefined ? null : columnLabelled(seenBy, history);
+  const names = new Map(
+    Object.entries(labels).map(([label, name]) => [columnLabelled(label, history), name]),
+  );
+  const renamed = {
+    ...history,
+    heads: history.heads.map((head, column) =>
+      names.has(column) ? { ...head, label: names.get(column)!, owner: null } : head,
+    ),
+  };
+  const sheet = withRings(
+    own === null ? observersSheet(renamed) : proposersSheet(renamed, own),
+    rings,
+    history,
+  );
+  const {
+    title = own === null
+      ? "The votes"
+      : `What the promises for ${seenBy} tell ${history.heads[own]!.owner ?? "its proposer"}`,
+  } = options;
+  // Sorting gives a value the same colour in all runs that have the same requests.
+  const requested = trace.events.flatMap((event) =>
+    event.kind === "request" ? (valueIn(event.request) ?? []) : [],
+  );
+  const values = distinct([...requested.sort(), ...history.values]);
+  const lines = describeSheet(sheet);
+  const alt = `A vote sheet. ${lines.join(" ")}`;
+  const draw = (width: number): string => drawSheet(sheet, { title, alt, width, values });
+  return displayable({ kind: "sheet", title, alt, svg: draw(780), text: [title, ...lines].join("\n") }, () =>
+    draw(narrowWidth),
+  );
+}
+
+function withRings(sheet: Sheet, rings: NonNullable<VoteSheetOptions["rings"]>, history: History): Sheet {
+  return rings.reduce((before, { acceptor, ballot, text }) => {
+    const [row, column] = [
+      sheet.rows.findIndex(({ name }) => name === acceptor),
+      columnLabelled(ballot, history),
+    ];
+    if (sheet.columns[column]?.boxes[row] === undefined)
+      throw new RangeError(`voteSheet: the sheet has no box for "${acceptor}" in the ballot "${ballot}".`);
+    return withBox(before, row, column, { ring: { text } });
+  }, sheet);
+}
+
+function columnLabelled(label: string, { heads }: History): number {
+  const column = heads.findIndex((head) => head.label === label);
+  if (column !== -1) return column;
+  throw new RangeError(
+    `voteSheet: there is no ballot "${label}". The run has ${formatList(heads.map((head) => `"${head.label}"`))}.`,
+  );
+}

@@ -1,0 +1,99 @@
+/** Decides which grades the instructor has to review. The course's rules, if any, must have been applied to them. */
+import type { Verdict } from "../../judge/core/index.ts";
+import { attemptsOf } from "./attempts.ts";
+import { marksOf, roundPoints } from "./grades.ts";
+import type { Attempt, ClassReport, Grade } from "./schema.ts";
+
+const isSettled = ({ marks }: Grade): boolean => marks?.of === 0 || marks?.decision !== undefined;
+
+export const isOpenToReview = (grade: Grade): boolean => !isSettled(grade) && !grade.isUnassigned;
+
+/** A bonus or another addition does not make up for points that the student should have had anyway. */
+function hasLostPoints(grade: Grade): boolean {
+  const { judged, changes, of } = marksOf(grade);
+  return roundPoints(changes.reduce((sum, { points }) => sum + Math.min(0, points), judged)) < of;
+}
+
+/** Any leftover could explain lost points. A rival or a draft casts doubt on full points too. */
+export function hasOpenLeftovers(grade: Grade): boolean {
+  const { leftovers = [], result } = grade;
+  if (!isOpenToReview(grade)) return false;
+  return leftovers.some(({ kind, name, isCommon }) => {
+    if (kind === "rival" || kind === "draft") return true;
+    const isListedAlready = result.kind === "not readable" && result.sentence.includes(name);
+    return kind !== "version" && !isCommon && !isListedAlready && hasLostPoints(grade);
+  });
+}
+
+/** The attempts that do not count matter only if they could have been worth more. */
+const relevantAttempts = (grade: Grade): readonly Attempt[] =>
+  hasLostPoints(grade) ? attemptsOf(grade) : [grade];
+
+/** Why no check ran on a solution, unless {@link problemsToReview} already lists it. */
+export function whyUnchecked(grade: Grade): string | undefined {
+  const [reason] = relevantAttempts(grade).flatMap(({ result, doubt }) =>
+    result.kind === "judged" && doubt === undefined ? (obstacleIn(result.verdict) ?? []) : [],
+  );
+  return reason;
+}
+
+/**
+ * A check has run if it has passed, failed, or found calls on which the solution misbehaves. A missing name does not count,
+ * because it may exist outside the sandbox, as `process` does.
+ */
+function obstacleIn({ disqualified, cases }: Verdict): string | null {
+  if (disqualified !== null) return disqualified.sentence;
+  const obstacles = cases.map(({ outcome }) => {
+    if (outcome.kind === "not run") return outcome.because;
+    if (outcome.kind !== "misbehaved") return null;
+    const { calls, sentence } = outcome.fault;
+    return calls === undefined || /ReferenceError|is not available in an exercise/.test(sentence)
+      ? sentence
+      : null;
+  });
+  return obstacles.includes(null) ? null : (obstacles[0] ?? null);
+}
+
+/** Why a solution has lost some of its checks to the sandbox, unless it is listed for another problem with its verdict. */
+export function whyRefused(grade: Grade): string | undefined {
+  if (!hasLostPoints(grade) || whyUnchecked(grade) !== undefined) return undefined;
+  const sentences = attemptsOf(grade).flatMap(({ result, doubt }) =>
+    result.kind === "judged" && doubt === undefined
+      ? result.verdict.cases.flatMap(({ outcome }) =>
+          outcome.kind === "misbehaved"
+            ? outcome.fault.sentence
+            : outcome.kind === "failed"
+              ? outcome.finding.sentence
+              : [],
+        )
+      : [],
+  );
+  return sentences.find(namesForbiddenGlobal);
+}
+
+/** The sandbox replaces some globals with functions that throw, and lacks others that Node has. Any other name is a typo. */
+function namesForbiddenGlobal(sentence: string): boolean {
+  const missing = /ReferenceError: '?([\w$]+)'? is not defined/.exec(sentence)?.[1] ?? "";
+  return (
+    sentence.includes("is not available in an exercise") || missing in globalThis || missing === "require"
+  );
+}
+
+/** The errors with which the grader has failed on a grade, unless its points no longer depend on a verdict. */
+export function failuresOf(grade: Grade): readonly string[] {
+  if (grade.marks?.of === 0 || grade.marks?.decision === "set") return [];
+  return attemptsOf(grade).flatMap(({ result }) => (result.kind === "not judged" ? result.sentence : []));
+}
+
+/** Files without a known student, unreadable submissions, and doubtful verdicts. */
+export function problemsToReview({ grades, leftOut = [] }: ClassReport): readonly string[] {
+  const problems = grades
+    .filter((grade) => !isSettled(grade))
+    .flatMap((grade) =>
+      relevantAttempts(grade).flatMap(({ result, doubt }) => {
+        if (result.kind === "not readable") return `${grade.student}: ${result.sentence}`;
+        return doubt === undefined ? [] : `${grade.student}, ${grade.exercise}: ${doubt}`;
+      }),
+    );
+  return [...leftOut.map(({ path, because }) => `${path}: ${because}`), ...new Set(problems)];
+}

@@ -1,0 +1,85 @@
+/**
+ * Course files and stored reports refer to an exercise's checks by name, and the names have changed since release 0.2.0.
+ * released-checks.json lists the names of that release, and under `nameIn040` each name of release 0.4.0 that has changed since.
+ *
+ * Invariant: a check keeps its position and its points when it is renamed, so the position links its two names.
+ */
+import { loadedExercise, type CaseResult } from "../../judge/core/index.ts";
+import table from "./released-checks.json" with { type: "json" };
+
+interface Check {
+  readonly name: string;
+  readonly points: number;
+  readonly isRun?: boolean;
+  readonly nameIn040?: string;
+}
+
+const released: ReadonlyMap<string, readonly Check[]> = new Map(Object.entries(table));
+
+/** An exercise's checks in release 0.2.0, or its current checks if that release lacked the exercise, as for a custom one. */
+const releasedChecks = (exercise: string): readonly Check[] =>
+  released.get(exercise) ?? loadedExercise(exercise).cases;
+
+const checksIn040 = (exercise: string): readonly Check[] =>
+  loadedExercise(exercise).cases.map(({ name, points }, index) => ({
+    name: released.get(exercise)?.[index]?.nameIn040 ?? name,
+    points,
+  }));
+
+/** Returns the weight of each check of a verdict. */
+export type Weigher = (cases: readonly CaseResult[]) => readonly number[];
+
+/**
+ * @param written the weights in the course file, each keyed by a substring of a check's name.
+ * @throws RangeError if a substring does not identify exactly one check, or if all weights are 0.
+ */
+export function weigherFor(exercise: string, written: ReadonlyMap<string, number>): Weigher {
+  const current = loadedExercise(exercise).cases;
+  const weights = current.map(({ points }) => points);
+  for (const [part, weight] of written) weights[indexOfCheck(part, exercise)] = weight;
+  if (!weights.some((weight) => weight > 0))
+    throw new RangeError(`weights of ${exercise}: at least one check must count.`);
+  return (cases) => {
+    const fits = (checks: readonly Check[]): boolean =>
+      cases.every(({ name }, index) => name === checks[index]?.name);
+    const checks = [current, checksIn040(exercise)].find(fits) ?? releasedChecks(exercise);
+    const names = checks.map(({ name }) => name);
+    // A check that only an even older release had keeps its own points.
+    return cases.map(({ name, of }) => weights[names.indexOf(name)] ?? of);
+  };
+}
+
+/**
+ * Finds the check whose name contains `part`. The released names are tried first, so that an existing course file
+ * keeps its meaning.
+ */
+function indexOfCheck(part: string, exercise: string): number {
+  const { cases } = loadedExercise(exercise);
+  const [before, now] = [matches(part, releasedChecks(exercise)), matches(part, cases)];
+  const unique = [before, matches(part, checksIn040(exercise)), now].find((indices) => indices.length === 1);
+  if (unique !== undefined) return unique[0]!;
+  const candidates = now.length > 0 ? now : before;
+  const listed = cases.filter((_, index) => candidates.length === 0 || candidates.includes(index));
+  const list = listed.map(({ name }) => `\n  ${name}`).join("");
+  throw new RangeError(
+    candidates.length === 0
+      ? `weights: ${exercise} has no check "${part}". Its checks are:${list}`
+      : `weights: "${part}" matches several checks of ${exercise}:${list}`,
+  );
+}
+
+/** The index of the check with exactly this name, or else the indices of all whose names contain it. */
+function matches(part: string, checks: readonly Check[]): readonly number[] {
+  const normalised = (text: string): string => text.toLowerCase().replaceAll("’", "'");
+  const names = checks.map(({ name }) => normalised(name));
+  const exact = names.indexOf(normalised(part));
+  return exact === -1
+    ? names.flatMap((name, index) => (name.includes(normalised(part)) ? index : []))
+    : [exact];
+}
+
+/** In a stored verdict, the name of the first failed check that ran the whole protocol. Null if there is none. */
+export function failedRunOf(exercise: string, cases: readonly CaseResult[]): string | null {
+  const runs = releasedChecks(exercise).flatMap(({ name, isRun }) => (isRun === true ? name : []));
+  return cases.find(({ name, outcome }) => outcome.kind === "failed" && runs.includes(name))?.name ?? null;
+}

@@ -1,0 +1,66 @@
+/** Keeps a project's failures in the folder `failures` of the work folder. */
+import { existsSync } from "node:fs";
+import { rm } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import { playbackHtml } from "../../figures/index.ts";
+import { catalogued, inDisplayOrder, isPass, runOf } from "../core/index.ts";
+import {
+  isSamePath,
+  makeFolder,
+  setAside,
+  readText,
+  textDigest,
+  writeAtomically,
+} from "../../platform/files/index.ts";
+import { escapeXml } from "../../text/index.ts";
+import { defaultWorkFolder, exercisesHere, shownPath, solutionFile } from "./folders.ts";
+import { withRemarks, type FailureFile } from "./saved-failures.ts";
+import type { Checked } from "./solution-runner.ts";
+
+/**
+ * The path of a solution's failures, without an extension. Every file other than the learner's own gets a name of its own,
+ * because it may be somebody else's, whose verdict must not depend on the learner's failures.
+ */
+function basePath(slug: string, solution: string, work: string): string {
+  const isOwn = isSamePath(solution, solutionFile(slug, exercisesHere(work)));
+  return join(work, "failures", isOwn ? slug : `${slug}-${textDigest(resolve(solution)).slice(0, 8)}`);
+}
+
+async function write(path: string, text: string | null): Promise<void> {
+  if (text === null) return rm(path, { force: true });
+  makeFolder(dirname(path));
+  await writeAtomically(path, text);
+}
+
+export function failureFile(slug: string, solution: string, work: string): FailureFile {
+  const path = `${basePath(slug, solution, work)}.json`;
+  return {
+    name: shownPath(path),
+    read: async () => (existsSync(path) ? readText(path) : null),
+    write: async (text) => write(path, text),
+    setAside: async () => shownPath(await setAside(path)),
+  };
+}
+
+/** Writes a project's failing run to a page with the player, for a terminal that cannot show it, and says where the page is. */
+export async function withRunPage(checked: Checked): Promise<Checked> {
+  const { slug, file } = checked;
+  if (checked.kind !== "judged" || catalogued(slug).isProject !== true) return checked;
+  const [playback] = inDisplayOrder(checked.verdict).flatMap(({ outcome }) => runOf(outcome)?.playback ?? []);
+  if (playback === undefined) return checked;
+  const path = `${basePath(slug, file, defaultWorkFolder())}.html`;
+  const page = `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${escapeXml(catalogued(slug).title)}: the failing run</title>
+<main style="font-family: system-ui, sans-serif">${playbackHtml(playback)}</main>
+</html>
+`;
+  const run = isPass(checked.verdict) ? "the run of the optional bonus stage" : "the whole run";
+  const remark = await write(path, page).then(
+    () => `To step through ${run}, with every state and message, open ${shownPath(path)} in a browser.`,
+    (error: Error) => `The whole run could not be written to ${shownPath(path)} (${error.message}).`,
+  );
+  return withRemarks(checked, [remark]);
+}

@@ -1,0 +1,121 @@
+/**
+ * Copies the course into the work folder, because JupyterLab saves a notebook in place and must never write to the
+ * course's own files.
+ */
+import { existsSync } from "node:fs";
+import { cp, readdir } from "node:fs/promises";
+import { dirname, join, relative } from "node:path";
+import { catalogue } from "../../../judge/core/index.ts";
+import { makeFolder, readText, writeAtomically } from "../../../platform/files/index.ts";
+import {
+  NotebookFileError,
+  NotebookFormatError,
+  readNotebook,
+  serializeNotebook,
+  writeNotebook,
+  type Notebook,
+} from "../../../kernel/ipynb/index.ts";
+import type { KernelSpec } from "../../../kernel/client/index.ts";
+import { packageRoot } from "../../../judge/study/package-root.ts";
+import { layOut, linkPackage, updateExercise, updateUntouched } from "../../../judge/study/stubs.ts";
+import { rewriteLinks } from "./manual-links.ts";
+import { byCells } from "./by-cells.ts";
+import { withFigures } from "./figures.ts";
+
+/** The subfolder of the work folder with JupyterLab's copies of the lessons. The lab keeps its own, in another format. */
+export const lessonsFolder = "notebooks";
+
+/** The subfolder with copies of the manual and of the sources that lessons link to. It is replaced on every start. */
+const referenceFolder = "reference";
+
+/** JupyterLab opens only files under its root, which is the work folder. */
+const referenced = ["docs", "src/protocols", "src/course/scenarios", "src/course/systems"];
+
+export interface Destination {
+  readonly work: string;
+  readonly exercises: string;
+  readonly kernel: Pick<KernelSpec, "name" | "displayName" | "language">;
+}
+
+/** Adds the lessons and exercises that are missing, and updates those that the learner has not changed. */
+export async function copyCourse(destination: Destination): Promise<void> {
+  const { work, exercises } = destination;
+  await copyLessons(destination);
+  for (const { slug } of catalogue) {
+    await layOut(slug, exercises);
+    await updateExercise(slug, exercises);
+  }
+  await copyReference(destination);
+  // tslab looks for both from the notebook's folder, and does not know `console` without Node's types.
+  for (const name of ["paxoslab", "@types/node"]) await linkPackage(work, name);
+}
+
+async function copyLessons(destination: Destination): Promise<void> {
+  const { work, kernel } = destination;
+  const [course, folder] = [join(packageRoot, lessonsFolder), join(work, lessonsFolder)];
+  makeFolder(folder);
+  const texts: Record<string, string> = {};
+  for (const name of (await readdir(course)).filter((file) => file.endsWith(".ipynb"))) {
+    const lesson = withFigures(await readNotebook(join(course, name)));
+    const cells = lesson.cells.map((cell) =>
+      cell.cell_type === "markdown"
+        ? { ...cell, source: withLocalLinks(`${lessonsFolder}/${name}`, cell.source, destination) }
+        : cell,
+    );
+    texts[name] = serializeNotebook(withKernel({ ...lesson, cells }, kernel));
+    if (!existsSync(join(folder, name))) await writeAtomically(join(folder, name), texts[name]);
+  }
+  await updateUntouched(folder, texts, byCells);
+  for (const name of Object.keys(texts)) await selectKernel(join(folder, name), kernel);
+}
+
+async function copyReference(destination: Destination): Promise<void> {
+  for (const path of referenced) {
+    const [original, copy] = [join(packageRoot, path), join(destination.work, referenceFolder, path)];
+    await cp(original, copy, { recursive: true });
+    for (const name of (await readdir(original, { recursive: true })).filter((file) =>
+      file.endsWith(".md"),
+    )) {
+      const page = `${path}/${name.replaceAll("\\", "/")}`;
+      await writeAtomically(
+        join(copy, name),
+        withLocalLinks(page, await readText(join(original, name)), destination),
+      );
+    }
+  }
+}
+
+/** Points a page's links at the learner's copies. @param page its path in the repository. */
+function withLocalLinks(page: string, markdown: string, destination: Destination): string {
+  const from = dirname(copyOf(page, destination)!);
+  return rewriteLinks(page, markdown, (path) => {
+    const copy = copyOf(path, destination);
+    return copy && (encodeURI(relative(from, copy).replaceAll("\\", "/")) || ".");
+  });
+}
+
+/** Where the learner finds a file of the repository, or null if it is not copied. An exercise's folder stands for its task. */
+function copyOf(path: string, { work, exercises }: Destination): string | null {
+  const [, slug, file = "README.md"] = /^exercises\/([\w-]+)(?:\/(.+))?$/.exec(path) ?? [];
+  if (slug !== undefined) return join(exercises, slug, file);
+  if (/^notebooks(?:\/[^/]+\.ipynb)?$/.test(path)) return join(work, path);
+  const isReferenced = referenced.some((folder) => `${path}/`.startsWith(`${folder}/`));
+  return isReferenced ? join(work, referenceFolder, path) : null;
+}
+
+function withKernel(notebook: Notebook, { name, displayName, language }: Destination["kernel"]): Notebook {
+  const kernelspec = { display_name: displayName, language, name };
+  return { ...notebook, metadata: { ...notebook.metadata, kernelspec } };
+}
+
+/** Changes the kernel of a copy that the learner has worked in, and nothing else. A damaged copy is left as it is. */
+async function selectKernel(file: string, kernel: Destination["kernel"]): Promise<void> {
+  try {
+    const copy = await readNotebook(file);
+    const { name } = (copy.metadata["kernelspec"] ?? {}) as { readonly name?: unknown };
+    if (name !== kernel.name) await writeNotebook(file, withKernel(copy, kernel));
+  } catch (error) {
+    if (!(error instanceof NotebookFormatError || error instanceof NotebookFileError)) throw error;
+    process.stderr.write(`paxoslab: ${error.message} Move the file away to get a new copy of the lesson.\n`);
+  }
+}

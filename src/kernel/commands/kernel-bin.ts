@@ -1,0 +1,10 @@
+#!/usr/bin/env node
+/**
+ * The entry point of `paxoslab-kernel` (packages/kernel). It may start on an old Node, so everything else is imported
+ * after the version check.
+ */
+import { ensureNewNode } from "../../platform/runtime/node.js";
+
+await ensureNewNode();
+const { main } = await import("./kernel.ts");
+await main(process.argv.slice(2));

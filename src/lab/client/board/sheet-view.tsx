@@ -1,0 +1,124 @@
+import type { ComponentChildren } from "preact";
+import { useMemo } from "preact/hooks";
+import type { BoardItem, BoardSheet, SheetTarget } from "../../../tools/board/index.ts";
+import {
+  boxHeights,
+  describeBox,
+  describeFoot,
+  describeHead,
+  drawTable,
+  heightOf,
+  layOutSheet,
+  legendOf,
+} from "../../../figures/sheet/index.ts";
+import { describeItem } from "../../../figures/stage/index.ts";
+import type { ProtocolTypes } from "../../../protocols/core/index.ts";
+import { Marks, SheetSvg } from "../player/sheet-svg.tsx";
+import { moveFocus } from "../stage/focus.ts";
+import { boxOf } from "../stage/stage.tsx";
+
+interface SheetViewProps extends BoardSheet<ProtocolTypes> {
+  readonly values: readonly string[];
+  readonly room: { readonly width: number; readonly height: number };
+  readonly onTap: (item: BoardItem<ProtocolTypes>) => void;
+}
+
+/** The sheet is magnified as far as each column still has room for its words. */
+const [minColumnWidth, namesWidth, maxZoom, legendHeight] = [135, 75, 1.5, 30];
+
+/** The vote sheet of a game. A screen reader gets a table, whose cells hold the buttons that lie over the drawing. */
+export function SheetView({ sheet, targets, values, room, onTap }: SheetViewProps) {
+  const { scene, zoom, svg } = useMemo(() => {
+    const sceneIn = (width: number) => ({
+      ...layOutSheet(sheet, width, true, boxHeights.tapped),
+      sheet,
+      values,
+    });
+    const byWidth = room.width / (namesWidth + minColumnWidth * sheet.columns.length);
+    const scale = Math.max(
+      1,
+      Math.min(maxZoom, byWidth, (room.height - legendHeight) / heightOf(sceneIn(room.width))),
+    );
+    const scaled = sceneIn(room.width / scale);
+    return { scene: scaled, zoom: scale, svg: drawTable(scaled) };
+  }, [sheet, room]);
+  const [width, height] = [scene.width, heightOf(scene)];
+  const cell = (words: string, row: number | null, column: number) => {
+    const target = targets.find((one) => one.row === row && one.column === column && one.item.isOffered);
+    return (
+      <>
+        <span class="spoken">{words}</span>
+        {target && (
+          <Target key={target.item.key} {...target} style={boxOf(scene.frameOf(row, column))} onTap={onTap} />
+        )}
+      </>
+    );
+  };
+  return (
+    <div class="votes">
+      <div style={{ width: `${zoom * width}px`, height: `${zoom * height}px` }}>
+        <div
+          class="stage"
+          style={{ "--width": `${width}`, "--zoom": `${zoom}`, "--height": `${height}px` }}
+          onKeyDown={moveFocus}
+        >
+          <SheetSvg {...{ width, height, svg }} />
+          <Table sheet={sheet} cell={cell} />
+        </div>
+      </div>
+      <Marks legend={legendOf(scene, true)} />
+    </div>
+  );
+}
+
+interface TableProps extends Pick<SheetViewProps, "sheet"> {
+  readonly cell: (words: string, row: number | null, column: number) => ComponentChildren;
+}
+
+const Table = ({ sheet, cell }: TableProps) => (
+  <table aria-label="The vote sheet">
+    <thead>
+      <tr>
+        <th scope="col">
+          <span class="spoken">Voter</span>
+        </th>
+        {sheet.columns.map((column, index) => (
+          <th key={index} scope="col">
+            {cell(describeHead(column, sheet), null, index)}
+          </th>
+        ))}
+      </tr>
+    </thead>
+    <tbody>
+      {sheet.rows.map(({ name, status }, row) => (
+        <tr key={row}>
+          <th scope="row">
+            <span class="spoken">{status ? `${name} (${status})` : name}</span>
+          </th>
+          {sheet.columns.map(({ boxes }, column) => (
+            <td key={column}>{cell(describeBox(boxes[row]!, sheet), row, column)}</td>
+          ))}
+        </tr>
+      ))}
+      <tr>
+        <th scope="row">
+          <span class="spoken">Result</span>
+        </th>
+        {sheet.columns.map((column, index) => (
+          <td key={index}>
+            <span class="spoken">{describeFoot(column, sheet)}</span>
+          </td>
+        ))}
+      </tr>
+    </tbody>
+  </table>
+);
+
+type TargetProps = SheetTarget<ProtocolTypes> &
+  Pick<SheetViewProps, "onTap"> & { readonly style: ReturnType<typeof boxOf> };
+
+const Target = ({ item, style, onTap }: TargetProps) => (
+  <button type="button" class="item" style={style} title={describeItem(item)} onClick={() => onTap(item)}>
+    <span class="spoken">{describeItem(item)}</span>
+  </button>
+);

@@ -1,0 +1,60 @@
+/** What the slides of the levels and of the opening game share: a run on the board, with words beside it. */
+import type { ComponentChildren } from "preact";
+import { useMemo } from "preact/hooks";
+import { ballotsIn, boardSheet, lensOf, runOf, type SheetSetting } from "../../../tools/board/index.ts";
+import { FittedSheet } from "../player/fitted-sheet.tsx";
+import { Coloured } from "../player/panels.tsx";
+import { useFrame, type Shown } from "../repair/scene.tsx";
+import { Fit } from "./canvas.tsx";
+import { FreeSpace, RunPicture } from "./pictures.tsx";
+
+interface BoardSlideProps extends Shown {
+  readonly heading: string;
+  readonly count: number;
+  readonly sheet?: SheetSetting;
+  /** Replaces the description of the latest move. */
+  readonly caption?: ComponentChildren;
+  readonly children?: ComponentChildren;
+}
+
+export function BoardSlide({ heading, model, taps, count, sheet, caption, children }: BoardSlideProps) {
+  const { run, view, tapLength, caption: told } = useFrame({ model, taps }, count);
+  const ballots = useMemo(() => lensOf(model) && ballotsIn(runOf(model, taps.flat())), [model, taps]);
+  const steps = useMemo(() => [view.items], [view]);
+  const words = caption ?? (
+    <p>
+      <Coloured text={told} values={view.values} />
+    </p>
+  );
+  if (ballots === undefined)
+    return (
+      <section class="run" aria-label={heading}>
+        <p class="stake">{heading}</p>
+        <FreeSpace>
+          {(size) => (
+            <RunPicture {...view} size={size} step={view.moves.length} stage={{ frame: view, steps }} />
+          )}
+        </FreeSpace>
+        <Fit max={16} class="words">
+          {words}
+        </Fit>
+      </section>
+    );
+  const drawn = boardSheet(run, view.items, tapLength, {
+    ballots,
+    hasVerdicts: count === taps.length,
+    ...sheet,
+  });
+  return (
+    <section class="run" aria-label={heading}>
+      <p class="stake">{heading}</p>
+      <div class="halves">
+        <FittedSheet sheet={drawn.sheet} last={drawn.sheet} values={view.values} />
+        <Fit max={18}>
+          {children}
+          {words}
+        </Fit>
+      </div>
+    </section>
+  );
+}

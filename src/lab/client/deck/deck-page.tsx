@@ -1,0 +1,205 @@
+/** A lesson as slides. The page reads the lecturer's copy once, and has nothing with which to save it. */
+import { effect, useSignal } from "@preact/signals";
+import { useEffect, useMemo, useRef } from "preact/hooks";
+import { levelNumbered } from "../../../tools/board/index.ts";
+import { plotlyMime } from "../../../kernel/worker/display/browser.ts";
+import type { PageHost } from "../../host/host.ts";
+import { deckOf, presentedCells } from "../../shared/deck/deck.ts";
+import type { Slide } from "../../shared/deck/slide.ts";
+import { lessonUrl, sectionAt } from "../address.ts";
+import { Knobs } from "../lesson/knobs.tsx";
+import { cellModel } from "../model/cell.ts";
+import { KnobRuns } from "../model/knob-runs.ts";
+import { knobsIn } from "../outputs/parse.ts";
+import { loadPlotly } from "../outputs/plotly-figure.tsx";
+import { isPrinting, printWhenDrawn } from "../outputs/printing.ts";
+import { useListeners } from "../ui/hooks.ts";
+import { BarePage, LoadError, useHost, useLoaded } from "../ui/loading.tsx";
+import { OnScreen } from "./canvas.tsx";
+import { joinScreen } from "./channel.ts";
+import { Clicker } from "./clicker.ts";
+import { keyHandler, type Command } from "./keys.ts";
+import { openNotes } from "./notes.tsx";
+import { SlideBody, type Material } from "./slide-view.tsx";
+import { Talk } from "./talk.ts";
+import { Line } from "./words.tsx";
+import "../style/deck.css";
+
+interface DeckProps {
+  readonly talk: Talk;
+  readonly material: Material;
+}
+
+export function DeckPage({ slug }: { readonly slug: string }) {
+  const host = useHost();
+  const { state, retry } = useLoaded(() => openDeck(host, slug), slug);
+  if (state.kind === "ready") return <Deck {...state.value} />;
+  return (
+    <BarePage>{state.kind === "failed" && <LoadError message={state.message} retry={retry} />}</BarePage>
+  );
+}
+
+/** Loads all that the slides need, because neither a lecture nor printing can wait for it later. */
+async function openDeck(host: PageHost, name: string): Promise<DeckProps> {
+  const lesson = await host.lesson(name);
+  const presented = presentedCells(lesson.cells, await host.storedOutputs(lesson.slug));
+  const slides = deckOf(presented);
+  if (slides.length === 0)
+    throw new Error("This notebook has no slides. Give it a heading, or run its cells.");
+  const levels = slides.flatMap(({ content }) => (content.kind === "level" ? content.level : []));
+  const hasChart = presented.some(
+    (cell) =>
+      cell.kind === "code" && cell.outputs.some((output) => "data" in output && plotlyMime in output.data),
+  );
+  const [puzzles] = await Promise.all([
+    Promise.all(levels.map(async (level) => [level, await levelNumbered(level).load()] as const)),
+    hasChart && loadPlotly(),
+  ]);
+  const cells = presented.map(cellModel);
+  document.title = `${lesson.title} · Paxos Lab`;
+  return {
+    talk: new Talk(lesson.slug, slides, sectionAt(location.hash)),
+    material: {
+      cells: new Map(cells.map((cell) => [cell.id, cell])),
+      puzzles: new Map(puzzles),
+      knobRuns: new KnobRuns(() => cells.filter((cell) => cell.kind === "code")),
+    },
+  };
+}
+
+/** In a workshop, the deck is in a frame of the projector's page. */
+const isProjected = (): boolean => window.frameElement !== null;
+
+function Deck({ talk, material }: DeckProps) {
+  const { slide, clicker } = talk.visit.value;
+  const { send, showNotes, problem } = useCommands(talk);
+  useEffect(() => prepareKnobs(talk, material), [slide]);
+  useEffect(() => () => material.knobRuns.close(), []);
+  const cell = material.cells.get(slide.cell)!;
+  const status = clicker.status.value;
+  const hasKnobs =
+    slide.content.kind === "output" && cell.kind === "code" && knobsIn(cell.outputs.value.outputs).length > 0;
+  return (
+    <main class="deck" data-blank={talk.isBlank} data-projected={isProjected()}>
+      <OnScreen>
+        <section
+          class="slide"
+          aria-roledescription="slide"
+          aria-label={talk.cue.position}
+          data-slide={slide.id}
+        >
+          <SlideBody key={clicker.key} {...material} {...{ slide, clicker }} />
+          <footer>
+            <span>{talk.cue.position}</span>
+            {hasKnobs ? <Knobs cell={cell} knobRuns={material.knobRuns} /> : <Line text={slide.title} />}
+            <span role="status" aria-busy={status.endsWith("…")}>
+              {problem.value ?? status}
+            </span>
+            {!isProjected() && (
+              <nav aria-label="Slides">
+                <button type="button" aria-label="Back" onClick={() => send({ kind: "press", by: -1 })}>
+                  ◀
+                </button>
+                <button type="button" aria-label="Forward" onClick={() => send({ kind: "press", by: 1 })}>
+                  ▶
+                </button>
+                <button type="button" onClick={showNotes}>
+                  Notes
+                </button>
+                <button type="button" onClick={() => void printWhenDrawn()}>
+                  Print
+                </button>
+                <a href={`${lessonUrl(talk.lesson)}#cell:${slide.cell}`}>Lesson</a>
+              </nav>
+            )}
+          </footer>
+        </section>
+      </OnScreen>
+      {/* The first formula loads KaTeX, which printing could not wait for. */}
+      <div hidden>{useMemo(() => JSON.stringify(talk.slides).includes("$"), []) && <Line text="$1$" />}</div>
+      {isPrinting.value && (
+        <Pages slides={talk.slides.filter(({ isHidden }) => !isHidden)} material={material} />
+      )}
+    </main>
+  );
+}
+
+/** Connects the talk to the keys, the address bar, the notes and the instructor's page. */
+function useCommands(talk: Talk) {
+  const problem = useSignal<string | null>(null);
+  const notes = useRef<Window | null>(null);
+  const send = useMemo(
+    () => (isProjected() ? joinProjector(talk) : (command: Command) => void talk.run(command)),
+    [talk],
+  );
+  const showNotes = (): void => {
+    if (notes.current?.closed === false) return notes.current.focus();
+    notes.current = openNotes(talk, onKey);
+    problem.value = notes.current ? null : "Allow pop-ups for this page to see the notes.";
+  };
+  const onKey = keyHandler((command) =>
+    command.kind === "choose" && command.key === "N" ? showNotes() : send(command),
+  );
+  useListeners(
+    (signal) => {
+      addEventListener("keydown", onKey, { capture: true, signal });
+      addEventListener("keydown", printOnKey, { signal });
+      addEventListener("hashchange", () => talk.open(sectionAt(location.hash)), { signal });
+      signal.addEventListener(
+        "abort",
+        talk.visit.subscribe(({ slide }) => history.replaceState(history.state, "", `#${slide.id}`)),
+      );
+    },
+    [talk],
+  );
+  return { send, showNotes, problem };
+}
+
+/** The browser's own shortcut would not wait for the charts and the fonts. */
+function printOnKey(event: KeyboardEvent): void {
+  if (event.key !== "p" || !(event.ctrlKey || event.metaKey)) return;
+  event.preventDefault();
+  void printWhenDrawn();
+}
+
+function joinProjector(talk: Talk): (command: Command) => void {
+  const { post, send } = joinScreen((message) => {
+    if (message.kind === "instructor" && message.isOpen) post({ kind: "cue", cue: talk.cue });
+    if (message.kind === "open") talk.open(message.anchor);
+    if (message.kind !== "turn") return;
+    const { command, bounds } = message;
+    if (!talk.run(command, bounds) && "by" in command) post({ kind: "edge", by: command.by });
+  });
+  effect(() => post({ kind: "cue", cue: talk.cue }));
+  return send;
+}
+
+/** Runs the next cell that has knobs in advance, so that its switch responds at once. */
+function prepareKnobs({ slides, visit }: Talk, { cells, knobRuns }: Material): void {
+  const index = slides.indexOf(visit.peek().slide);
+  const cell = slides
+    .slice(index, index + 2)
+    .map(({ cell: id }) => cells.get(id)!)
+    .find((one) => one.kind === "code" && knobsIn(one.outputs.peek().outputs).length > 0);
+  if (cell?.kind === "code") void knobRuns.prepare(cell);
+}
+
+/** Every slide on a page of its own. */
+function Pages({ slides, material }: { readonly slides: readonly Slide[]; readonly material: Material }) {
+  const clickers = useMemo(() => slides.map(() => new Clicker("paper")), []);
+  return (
+    <div class="pages">
+      {slides.map((slide, index) => (
+        <section key={slide.id} class="slide">
+          <SlideBody {...material} slide={slide} clicker={clickers[index]!} />
+          <footer>
+            <span>
+              {index + 1} / {slides.length}
+            </span>
+            <Line text={slide.title} />
+          </footer>
+        </section>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,94 @@
+/** The pictures of a run on a slide. Each fills the room that the words around it leave. */
+import type { ComponentChildren } from "preact";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { type Move, type Playback, type Situation } from "../../../figures/index.ts";
+import { layOutSlide, planRows, type Frame, type Item } from "../../../figures/stage/index.ts";
+import { Shadow } from "../board/shadow.tsx";
+import { Diagram } from "../player/diagram.tsx";
+import listingCss from "../player/listing.css?inline";
+import { Stage } from "../stage/stage.tsx";
+import runCss from "./run.css?inline";
+
+/** Gives a slide the player's styles. Contexts do not reach its children. */
+export const WithPlayerStyles = ({ children }: { readonly children: ComponentChildren }) => (
+  <div class="of-player">
+    <Shadow css={listingCss + runCss}>{children}</Shadow>
+  </div>
+);
+
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Takes up the free space, and tells its children how large that is. */
+export function FreeSpace({ children }: { readonly children: (size: Size) => ComponentChildren }) {
+  const box = useRef<HTMLDivElement>(null);
+  const [size, setSize] = useState<Size | null>(null);
+  const measure = (): void => {
+    const { clientWidth: width, clientHeight: height } = box.current!;
+    setSize((before) => (width === before?.width && height === before.height ? before : { width, height }));
+  };
+  // The words change with each render, and printing cannot wait for the observer.
+  useLayoutEffect(measure);
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(measure);
+    observer.observe(box.current!);
+    return () => observer.disconnect();
+  }, []);
+  return (
+    <div class="room" ref={box}>
+      {size && children(size)}
+    </div>
+  );
+}
+
+interface RunPictureProps {
+  readonly size: Size;
+  readonly playback: Playback;
+  readonly moves: readonly Move[];
+  readonly step: number;
+  /** The current frame and the items of all steps that will be shown, unless the run is better seen as a diagram. */
+  readonly stage: { readonly frame: Frame; readonly steps: readonly (readonly Item[])[] } | null;
+  readonly answered?: number | undefined;
+  readonly reveal?: Situation["reveal"];
+}
+
+const zooms = [1.3, 1.15, 1];
+
+/** The stage if it fits, and otherwise the space-time diagram. */
+export function RunPicture({ size, playback, moves, step, stage, answered, reveal }: RunPictureProps) {
+  const fitted = useMemo(() => {
+    if (stage === null) return null;
+    const plans = planRows(playback, moves).filter(({ lane }) =>
+      stage.frame.rows.some((row) => row.lane === lane),
+    );
+    // What a node has sent matters less than what it has received.
+    const withoutSent = plans.map((plan) => (plan.pictures.length === 0 ? { ...plan, lines: 0 } : plan));
+    const tries = [...zooms.map((zoom) => ({ zoom, rows: plans })), { zoom: 1, rows: withoutSent }];
+    let best;
+    for (const { zoom, rows } of tries) {
+      const room = { width: size.width / zoom, height: size.height / zoom };
+      const layout = layOutSlide(rows, stage.steps, room, playback);
+      if (layout && layout.omitted < (best?.layout.omitted ?? Infinity)) best = { layout, zoom };
+      if (best?.layout.omitted === 0) break;
+    }
+    return best;
+  }, [playback, moves, size, stage?.steps]);
+  if (stage && fitted)
+    return (
+      <div style={{ height: `${fitted.zoom * fitted.layout.height}px` }}>
+        <Stage frame={stage.frame} {...fitted} step={step} />
+      </div>
+    );
+  const walk = { moves, end: playback.situations[moves.at(-1)?.to ?? 0]! };
+  return (
+    <Diagram
+      {...{ playback, walk, reveal }}
+      {...(answered !== undefined && { answered })}
+      time={step}
+      height={size.height}
+      go={() => undefined}
+    />
+  );
+}

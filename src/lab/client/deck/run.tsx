@@ -1,0 +1,223 @@
+/** The slides of a recorded run: one to step through, a game, or the attacks on a listing. */
+import { useMemo, useState } from "preact/hooks";
+import { sheetAt, type Playback, type Strike } from "../../../figures/index.ts";
+import { itemsAt, opensOnDiagram, rowsAt } from "../../../figures/stage/index.ts";
+import { letterOf } from "../../shared/deck/slide.ts";
+import { FittedSheet } from "../player/fitted-sheet.tsx";
+import { Handler } from "../player/listing.tsx";
+import { Narration } from "../player/narration.tsx";
+import { Coloured } from "../player/panels.tsx";
+import { answersIn, choicesFrom, walkThrough, winningAnswers } from "../player/walk.ts";
+import { Fit } from "./canvas.tsx";
+import { indexOfLetter, useBeats, useStatus, type Clicker } from "./clicker.ts";
+import { FreeSpace, RunPicture, WithPlayerStyles } from "./pictures.tsx";
+
+interface Props {
+  readonly playback: Playback;
+  readonly clicker: Clicker;
+}
+
+export function RunSlide(props: Props) {
+  const { strikes, situations } = props.playback;
+  const isGame = situations.some(({ question }) => question !== undefined);
+  return (
+    <WithPlayerStyles>
+      {strikes ? (
+        <Attacks {...props} strikes={strikes} />
+      ) : isGame ? (
+        <Game {...props} />
+      ) : (
+        <Steps {...props} />
+      )}
+    </WithPlayerStyles>
+  );
+}
+
+/** A run after some answers. At a question, it is the run as the player's node has seen it. */
+function useRun(whole: Playback, given: readonly number[] = []) {
+  return useMemo(() => {
+    const choices = choicesFrom(whole, given);
+    const full = walkThrough(whole, choices);
+    const playback = full.end.seen ?? whole;
+    const walk = playback === whole ? full : walkThrough(playback);
+    const answers = answersIn(whole, full, choices);
+    const answered = Math.max(-1, ...choices.keys());
+    return {
+      whole,
+      playback,
+      walk,
+      moves: walk.moves,
+      answers,
+      answered,
+      end: full.end,
+      reveal: full.end.reveal,
+    };
+  }, [whole, given.join()]);
+}
+
+type Run = ReturnType<typeof useRun>;
+
+interface PictureProps extends Run {
+  readonly step: number;
+  /** The first step that will be shown on the stage, or null for the diagram. */
+  readonly stageFrom: number | null;
+}
+
+function Picture({ playback, moves, step, stageFrom, answered, reveal }: PictureProps) {
+  const steps = useMemo(
+    () =>
+      stageFrom === null
+        ? null
+        : Array.from({ length: moves.length + 1 - stageFrom }, (_, nth) =>
+            itemsAt(playback, moves, stageFrom + nth),
+          ),
+    [playback, moves, stageFrom],
+  );
+  const stage = steps && {
+    steps,
+    frame: { ...playback, rows: rowsAt(playback, moves, step), items: steps[step - stageFrom!]! },
+  };
+  return (
+    <FreeSpace>
+      {(size) => <RunPicture {...{ size, playback, moves, step, stage, answered, reveal }} />}
+    </FreeSpace>
+  );
+}
+
+const Told = (props: Run & { readonly step: number }) => (
+  <Narration {...props} isPlaying={false} isReplay={false} />
+);
+
+function Steps({ playback, clicker }: Props) {
+  const run = useRun(playback);
+  const { length } = run.moves;
+  const [step] = useBeats(clicker, length, { first: Math.min(1, length) });
+  useStatus(clicker, `step ${step} of ${length}`);
+  const isDiagram =
+    clicker.opensAt === "paper" ||
+    (playback.isCounterexample ?? playback.isTimed ?? playback.inFlight === undefined);
+  return (
+    <section class="run" aria-label={playback.title}>
+      <p class="stake">{playback.title}</p>
+      <Picture {...run} step={step} stageFrom={isDiagram ? null : 0} />
+      <Fit max={16} class="words">
+        <Told {...run} step={step} />
+      </Fit>
+    </section>
+  );
+}
+
+/** A press gives the answer that wins. A letter gives any answer, after which a press puts it right. */
+function Game({ playback: whole, clicker }: Props) {
+  const winning = useMemo(() => winningAnswers(whole), [whole]);
+  const [given, setGiven] = useState(clicker.opensAt === "end" ? winning : []);
+  const run = useRun(whole, given);
+  const { question, moves: offered } = run.end;
+  clicker.press = (by) => {
+    const wrong = given.findIndex((answer, index) => answer !== winning[index]);
+    const next = by < 0 ? given.slice(0, -1) : winning.slice(0, (wrong === -1 ? given.length : wrong) + 1);
+    setGiven(next);
+    return next.join() !== given.join();
+  };
+  clicker.choose = (letter) => {
+    // After the outcome, a letter replaces the last answer.
+    const earlier = question === undefined ? given.slice(0, -1) : given;
+    const next = [...earlier, indexOfLetter(letter)];
+    if (choicesFrom(whole, next).size === next.length) setGiven(next);
+  };
+  const step = run.moves.length;
+  return (
+    <section class={question === undefined ? "run game over" : "run game"} aria-label={whole.title}>
+      <p class="stake">
+        {question === undefined
+          ? `The answer: ${run.answers.at(-1)?.chosen.choice}`
+          : (whole.goal ?? whole.title)}
+      </p>
+      <Picture
+        {...run}
+        step={step}
+        stageFrom={question === undefined || opensOnDiagram(run.playback, run.moves) ? null : step}
+      />
+      <Fit max={15} class="words">
+        {question === undefined ? (
+          <Told {...run} step={step} />
+        ) : (
+          <>
+            <p>
+              <Coloured text={question} values={whole.values} />
+            </p>
+            <p class="choices">
+              {offered.map(({ choice }, index) => (
+                <button key={choice} type="button" onClick={() => clicker.choose(letterOf(index))}>
+                  <b>{letterOf(index)}</b> {choice}
+                </button>
+              ))}
+            </p>
+          </>
+        )}
+      </Fit>
+    </section>
+  );
+}
+
+/** A letter strikes its line. The presses then play the attack, from the first step that the line would have changed. */
+function Attacks({ playback, strikes, clicker }: Props & { readonly strikes: readonly Strike[] }) {
+  const [struck, setStruck] = useState(playback.listing!.struck);
+  const strike = strikes.find(({ letter }) => letter === struck)!;
+  clicker.choose = (key) => setStruck(strikes.some(({ letter }) => letter === key) ? key : struck);
+  return (
+    <section class="run" aria-label={playback.title}>
+      <p class="struck">
+        <code class="line">
+          <b>{struck}</b>
+          <del>{strike.text}</del>
+        </code>
+        <span class="letters">
+          {strikes.map(({ letter }) => (
+            <button
+              key={letter}
+              type="button"
+              aria-label={`Strike line ${letter}`}
+              aria-pressed={letter === struck}
+              onClick={() => setStruck(letter)}
+            >
+              {letter}
+            </button>
+          ))}
+        </span>
+      </p>
+      <Attack key={struck} {...strike} clicker={clicker} />
+    </section>
+  );
+}
+
+/** There is room for one method, which is that of the struck line. */
+function Attack({ attack: playback, method, clicker }: Strike & Pick<Props, "clicker">) {
+  const run = useRun(playback);
+  const listing = playback.listing!;
+  const { sheets, turn = 1 } = listing;
+  const { length } = run.moves;
+  const [step] = useBeats(clicker, length, { first: Math.min(turn, length) });
+  useStatus(clicker, `step ${step} of ${length}`);
+  const handled = listing.steps[step - 1] ?? { ran: [] };
+  return (
+    <div class="halves">
+      {sheets ? (
+        <FittedSheet
+          sheet={sheetAt(sheets, step)}
+          last={sheetAt(sheets, sheets.frames.length - 1)}
+          values={playback.values}
+        />
+      ) : (
+        <Picture {...run} step={step} stageFrom={null} />
+      )}
+      <Fit max={15}>
+        <Told {...run} step={step} />
+        {step === length && <p class="ending harmful">{playback.title}</p>}
+        {step < length && (
+          <Handler listing={listing} {...handled} ran={handled.ran.filter(([name]) => name === method)} />
+        )}
+      </Fit>
+    </div>
+  );
+}

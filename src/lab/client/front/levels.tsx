@@ -1,0 +1,81 @@
+import { useEffect, useRef, useState } from "preact/hooks";
+import { levels, type Level } from "../../../tools/board/index.ts";
+import { openingLevel, openingTitle } from "../../../course/repair/index.ts";
+import { formatCount } from "../../../text/index.ts";
+import { lessonNumber } from "../../shared/paths.ts";
+import { LazyLevel } from "../board/lazy-level.tsx";
+import { levelResults } from "../board/results.ts";
+import { useListeners } from "../ui/hooks.ts";
+
+type Game = Pick<Level, "number" | "title"> & Partial<Pick<Level, "par">> & Pick<Level, "lesson">;
+
+/** "Beat the checker", which needs no knowledge, and then the levels. */
+export const games: readonly Game[] = [
+  { number: openingLevel, title: openingTitle, lesson: "01-bmc-meeting" },
+  ...levels,
+];
+
+const linkTo = (level: number): string => `#level-${level}`;
+const linkedLevel = (): number | undefined =>
+  games.find(({ number }) => linkTo(number) === location.hash)?.number;
+
+interface LevelsProps {
+  readonly first: number;
+  /** The address at which the course continues after "Beat the checker". */
+  readonly course: string | undefined;
+}
+
+/** The level that the address names, or else `first`, above the list of all levels with the learner's results. */
+export function Levels({ first, course }: LevelsProps) {
+  const [current, setCurrent] = useState(() => linkedLevel() ?? first);
+  const place = useRef<HTMLDivElement>(null);
+  useListeners((signal) => {
+    const follow = (): void => {
+      const linked = linkedLevel();
+      if (linked === undefined) return;
+      setCurrent(linked);
+      place.current!.focus({ preventScroll: true });
+      place.current!.scrollIntoView();
+    };
+    addEventListener("hashchange", follow, { signal });
+  }, []);
+  useEffect(() => void (linkedLevel() !== undefined && place.current!.scrollIntoView()), []);
+  return (
+    <div class="levels" ref={place} tabIndex={-1}>
+      <LazyLevel
+        key={current}
+        number={current}
+        next={current === openingLevel ? course : current < levels.length ? linkTo(current + 1) : undefined}
+      />
+      <nav aria-label="Levels">
+        {games.map((level) => (
+          <LevelLink key={level.number} level={level} isCurrent={level.number === current} />
+        ))}
+      </nav>
+    </div>
+  );
+}
+
+/** A button that leads to a level. It also works if the address names that level already, and so does not change. */
+export const LevelButton = ({ level: { number, title } }: { readonly level: Game }) => (
+  <a class="button" href={linkTo(number)} onClick={() => document.querySelector(".levels")!.scrollIntoView()}>
+    {number === openingLevel ? title : `Win level ${number}: ${title}`}
+  </a>
+);
+
+function LevelLink({ level, isCurrent }: { readonly level: Game; readonly isCurrent: boolean }) {
+  const { number, title, lesson, par } = level;
+  const best = levelResults.value[number]?.best ?? null;
+  const facts = [
+    best === null
+      ? lesson && `lesson ${lessonNumber(lesson)}`
+      : `✓ won${par ? ` in ${formatCount(best, "move")}` : ""}`,
+    par && (best === null ? formatCount(par, "move") : best > par && `aim for ${par}`),
+  ];
+  return (
+    <a href={linkTo(number)} aria-current={isCurrent}>
+      {number} · {title}{" "}
+      <small class={best === null ? undefined : "won"}>{facts.filter(Boolean).join(", ")}</small>
+    </a>
+  );
+}

@@ -1,0 +1,204 @@
+import { effect, untracked } from "@preact/signals";
+import { render } from "preact";
+import { levels } from "../../../tools/board/index.ts";
+import { openingLevel } from "../../../course/repair/index.ts";
+import type { PageHost } from "../../host/host.ts";
+import type { ExerciseSummary, LessonCell } from "../../host/lessons.ts";
+import { locationUrl, exerciseUrl, homeUrl, isPresenting } from "../address.ts";
+import { Lobby, WardPage } from "../evening/in-room.tsx";
+import { heldQuestion } from "../question/settling.ts";
+import { startSite } from "../site/start-site.ts";
+import { siteHost } from "../site/site-host.ts";
+import type { Gate } from "../start.tsx";
+import { Header } from "../ui/header.tsx";
+import { navigate, Link } from "../ui/controls.tsx";
+import { useHost, useLoaded, BarePage } from "../ui/loading.tsx";
+import { currentLocation } from "../ui/reading-position.ts";
+import { RoomBar } from "./bar.tsx";
+import { Member } from "./member.ts";
+import { vote } from "./question.tsx";
+import { SharedWork } from "./shared-work.ts";
+import "../style/room.css";
+
+/** Debounces location reports, since scrolling passes through many sections. */
+const debounceMs = 2_000;
+/** The delay before prefetching the code of the other pages, so that they still open if the server goes down. */
+const prefetchDelayMs = 3_000;
+
+// The entry point for participants: the static course site, connected to the room. Slides have nobody to connect.
+if (isPresenting()) startSite(siteHost);
+else enterRoom(new Member());
+
+function enterRoom(member: Member): void {
+  const work = new SharedWork(member, siteHost.work);
+  const host = inRoom(siteHost, member, work);
+  startSite(host, gateOf(member));
+  const gameRoot = document.body.appendChild(document.createElement("div"));
+  effect(() => {
+    const step = member.view.value?.clusterStep;
+    const lobby = member.view.value?.isInLobby ? <Lobby /> : null;
+    render(step === undefined ? lobby : <WardPage key={step} step={step} roomKey={member.key} />, gameRoot);
+  });
+  render(
+    <RoomBar member={member} work={work} host={host} />,
+    document.body.appendChild(document.createElement("div")),
+  );
+  effect(() => {
+    // Pull changes made on other devices. If that fails, keep the local copy and retry on the next update.
+    if (member.view.value !== null) work.pull().catch(() => undefined);
+  });
+  reportLocations(member);
+  holdQuestions(member);
+  if (member.code !== null && member.hasJoined.value) rejoinClass(member);
+  setTimeout(prefetch, prefetchDelayMs);
+  void member.follow();
+  void member.send();
+}
+
+function reportLocations(member: Member): void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  effect(() => {
+    const place = currentLocation.value;
+    clearTimeout(timer);
+    if (place !== null) timer = setTimeout(() => member.report({ kind: "moved", place }), debounceMs);
+  });
+}
+
+function holdQuestions(member: Member): void {
+  effect(() => {
+    const asked = member.view.value?.question;
+    heldQuestion.value =
+      asked && !asked.isRightShown
+        ? { cell: asked.question, choose: asked.isOpen ? (choice) => vote(member, asked, choice) : null }
+        : null;
+  });
+}
+
+/** Scanning the QR code again takes a participant to the class's current position. */
+function rejoinClass(member: Member): void {
+  const stop = effect(() => {
+    const place = member.view.value?.present;
+    if (!place) return;
+    navigate(locationUrl(place));
+    queueMicrotask(() => stop());
+  });
+}
+
+function prefetch(): void {
+  const others = [
+    import("../lesson/lesson-page.tsx"),
+    import("../exercise/exercise-page.tsx"),
+    import("../front/parts.tsx"),
+    import("../home/recall-panel.tsx"),
+    import("../board/level.tsx"),
+    import("../repair/opening.tsx"),
+    import("../repair/level-repair.tsx"),
+    ...levels.map(async ({ load }) => load()),
+  ];
+  // Ignore failures here. They are reported when the page in question is opened.
+  void Promise.allSettled(others).then(() => performance.mark("prefetched"));
+}
+
+/** Shows a placeholder for an exercise until the instructor releases it. */
+function gateOf(member: Member): Gate {
+  return ({ exercise, children }) => {
+    const isOpen = member.mayOpen("exercises", exercise);
+    if (isOpen === undefined) return <BarePage />;
+    return isOpen ? <>{children}</> : <ClosedExercise slug={exercise} member={member} />;
+  };
+}
+
+function ClosedExercise({ slug, member }: { readonly slug: string; readonly member: Member }) {
+  const host = useHost();
+  const { state } = useLoaded(async () => host.course(), "course");
+  const exercises: readonly ExerciseSummary[] =
+    state.kind === "ready"
+      ? [...state.value.lessons.flatMap((lesson) => lesson.exercises), ...state.value.exercises]
+      : [];
+  const open = exercises.filter((exercise) => member.mayOpen("exercises", exercise.slug) === true);
+  const present = member.view.value?.present;
+  const isElsewhere = present && present.slug !== slug;
+  return (
+    <div>
+      <Header />
+      <main class="closed-exercise">
+        <h1>{exercises.find((exercise) => exercise.slug === slug)?.title ?? "This exercise"}</h1>
+        <p role="status">
+          The instructor has not opened this exercise yet. It will appear here automatically.
+        </p>
+        <h2>Until then</h2>
+        <ul>
+          {isElsewhere && (
+            <li>
+              The class is at <Link to={locationUrl(present)}>{present.title}</Link>.
+            </li>
+          )}
+          {open.map((exercise) => (
+            <li key={exercise.slug}>
+              Exercise: <Link to={exerciseUrl(exercise.slug)}>{exercise.title}</Link>
+            </li>
+          ))}
+          <li>
+            <Link to={homeUrl}>All lessons</Link> are open.
+          </li>
+        </ul>
+      </main>
+    </div>
+  );
+}
+
+/** Wraps the site's host so that it also reports the participant's activity and syncs their work. */
+function inRoom(host: PageHost, member: Member, work: SharedWork): PageHost {
+  const reported = new Set<string>();
+  let reportedRound = 0;
+  const reportAnswers = (lesson: string, cells: readonly LessonCell[]): void => {
+    for (const cell of cells) {
+      const answer = cell.kind === "code" ? undefined : cell.answer;
+      const key = `${lesson} ${cell.id}`;
+      if (answer === undefined || reported.has(key)) continue;
+      reported.add(key);
+      member.report({ kind: "answered", lesson, question: cell.id, choice: answer.choice });
+    }
+  };
+  const thenSync = async <T,>(change: Promise<T>): Promise<T> => {
+    const result = await change;
+    work.changed();
+    return result;
+  };
+  return {
+    ...host,
+    async saveLesson(slug, save) {
+      reportAnswers(slug, save.cells);
+      return thenSync(host.saveLesson(slug, save));
+    },
+    keepCells: async (slug, cells) => thenSync(host.keepCells(slug, cells)),
+    resetLesson: async (slug) => thenSync(host.resetLesson(slug)),
+    noteRecall: async (note) => thenSync(host.noteRecall(note)),
+    async saveLevels(results) {
+      const opening = results[openingLevel];
+      const round = (opening?.repairs?.length ?? 0) + 1;
+      if (opening && round !== reportedRound)
+        member.report({ kind: "reached", round: (reportedRound = round) });
+      return thenSync(host.saveLevels(results));
+    },
+    saveSolution: async (slug, text, revision) => thenSync(host.saveSolution(slug, text, revision)),
+    keepAttempt: async (slug, text) => thenSync(host.keepAttempt(slug, text)),
+    async check(slug, options) {
+      const { text } = await host.solution(slug);
+      const checked = await thenSync(host.check(slug, options));
+      const { report } = checked;
+      if (report.kind === "judged") {
+        const failing = report.cases.find(({ outcome }) => outcome !== "passed")?.name ?? null;
+        const { points, of, behavesLike: idea } = report;
+        member.report({ kind: "checked", exercise: slug, points, of, failing, idea, text });
+      }
+      return checked;
+    },
+    isReferenceClosed: (slug) => member.mayOpen("solutions", slug) !== true,
+    async reference(slug) {
+      if (untracked(() => member.mayOpen("solutions", slug)) !== true)
+        throw new Error("The instructor has not released this solution yet.");
+      return host.reference(slug);
+    },
+  };
+}

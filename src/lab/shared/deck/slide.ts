@@ -1,0 +1,81 @@
+/** A deck is a list of slides, which deck.ts derives from a lesson's cells. All text in it is Markdown. */
+import { slugger, type Question } from "../../../kernel/ipynb/browser.ts";
+
+export type Content =
+  | { readonly kind: "title"; readonly question: string | null }
+  /** Items that appear one at a time. They are numbered if there is a `start`. */
+  | {
+      readonly kind: "points";
+      readonly lead: string | null;
+      readonly items: readonly string[];
+      readonly start: number | null;
+    }
+  /** A table, a quotation, a formula, a picture or a verdict. */
+  | { readonly kind: "text"; readonly lead: string | null; readonly text: string }
+  /** Code to read, or to fix if there is a `solution`. */
+  | {
+      readonly kind: "listing";
+      readonly lead: string | null;
+      readonly code: string;
+      readonly solution?: string;
+    }
+  | { readonly kind: "poll"; readonly question: Question }
+  /** One of a cell's outputs, not counting its knobs. */
+  | { readonly kind: "output"; readonly index: number }
+  | { readonly kind: "level"; readonly level: number }
+  /** A round of the opening game, counted from 0. The last is its finale. */
+  | { readonly kind: "round"; readonly round: number };
+
+export interface Slide {
+  /** The fragment of its URL: `cell:rain-run`, and `cell:rain-run/2` for the second slide of that cell. */
+  readonly id: string;
+  readonly cell: string;
+  /** The text of the nearest heading. */
+  readonly title: string;
+  /** The anchors of the headings that it is under, the outermost first. */
+  readonly headings: readonly string[];
+  /** The ids of the cells since the previous slide, which lead here although they may have no slide. */
+  readonly passedCells: readonly string[];
+  /** The paragraphs that the lecturer speaks from. */
+  readonly notes: readonly string[];
+  /** The keys pass over the slide, and only a link opens it. */
+  readonly isHidden: boolean;
+  readonly content: Content;
+}
+
+/** The index of the first slide for the anchor of a slide, a cell or a heading, or −1 if there is none. */
+export function findSlide(slides: readonly Slide[], anchor: string): number {
+  const exact = slides.findIndex(({ id }) => id === anchor);
+  if (exact !== -1) return exact;
+  const cell = /^(?:cell:|lab:text-)([^/]+)/.exec(anchor)?.[1];
+  if (cell !== undefined)
+    return slides.findIndex((slide) => [slide.cell, ...slide.passedCells].includes(cell));
+  // Jupyter's anchors keep the capitals and the punctuation of their headings.
+  const slug = slugger()(anchor);
+  return slides.findIndex(({ headings }) => headings.includes(anchor) || headings.includes(slug));
+}
+
+/** Says what a slide has, to a lecturer who has yet to show it. */
+export function describeSlide({ content }: Slide): string {
+  switch (content.kind) {
+    case "title":
+      return content.question ?? "Only the heading.";
+    case "points":
+      return content.lead ?? content.items[0]!;
+    case "text":
+      return content.lead ?? (content.text.startsWith("|") ? "A table." : content.text);
+    case "listing":
+      return content.solution === undefined ? "A listing." : "A task, and then its solution.";
+    case "poll":
+      return `A poll: ${content.question.text}`;
+    case "output":
+      return "A figure.";
+    case "level":
+      return `Level ${content.level}.`;
+    case "round":
+      return `Round ${content.round + 1} of the game.`;
+  }
+}
+
+/** The letter of a choice. */
+export const letterOf = (index: number): string => String.fromCharCode(65 + index);

@@ -1,0 +1,169 @@
+/**
+ * Decides where the learner's text goes in an updated lesson, so that it cannot break the lesson's own code.
+ *
+ * - An edit stays in its cell if the course has not changed that cell. Otherwise the cell gets the course's version, and
+ *   the learner's follows it as a raw cell, which never runs.
+ * - Cells that the learner added stay below the same cell of the lesson. If the heading or the code that they followed is
+ *   gone, they move to the end of the lesson, as does an edited cell that is gone (see earlier-work.ts).
+ * - Code that no longer fits its place is treated in the same way: it uses a name that has lost its meaning there, or it
+ *   would change the meaning of a name for new code of the lesson.
+ *
+ * Invariant: every text that the learner wrote is in the result.
+ */
+
+import { isKeptId, type Cell } from "../../kernel/ipynb/browser.ts";
+import { idAllocator, isReplacementOf, replacedPrefix, type IdentifiedCell } from "./cells.ts";
+import type { MergeBase } from "./course-texts.ts";
+import { earlierWorkId, withEarlierWork, type History, type Need } from "./earlier-work.ts";
+import { isImport, namesOfCell } from "./needed-cells.ts";
+import { isSimilar } from "./similar-texts.ts";
+
+export interface Update {
+  /** The cells of the new lesson, without those that the learner has deleted. */
+  readonly lesson: readonly IdentifiedCell[];
+  /** The cells of the copy, including those that have come from other lessons. */
+  readonly copy: readonly IdentifiedCell[];
+  readonly base: MergeBase;
+  readonly history: History;
+  /** The ids of the copy's cells that the lesson still has, and has not reused for something else. */
+  readonly survivors: ReadonlySet<string>;
+  /** The ids of the copy's cells that came from a version of the lesson. */
+  readonly fromLesson: ReadonlySet<string>;
+  /** The cells that have arrived without their passage. */
+  readonly homeless: ReadonlySet<IdentifiedCell>;
+}
+
+export interface Placement {
+  /** The cells in their new order. Each lesson cell is the course's, or the copy's if the learner's edit stays. */
+  readonly cells: readonly IdentifiedCell[];
+  /** The ids of the lesson cells whose edits were set aside. */
+  readonly replaced: readonly string[];
+  /** Whether any cells were moved to the end. */
+  readonly hasDisplaced: boolean;
+}
+
+export function placeCells(update: Update): Placement {
+  const { lesson, copy, base, history } = update;
+  const { followers, versions, gone, earlier } = groupLearnerCells(update);
+  const mine = new Map(copy.map((cell) => [cell.id, cell]));
+  const newId = idAllocator([...lesson, ...copy]);
+  const cells: IdentifiedCell[] = [];
+  const displaced = new Set(gone);
+  const replaced: string[] = [];
+  const placeFollowers = (id: string, below: readonly IdentifiedCell[]): void => {
+    const group = followers.get(id) ?? [];
+    const fitsHere = (cell: IdentifiedCell, index: number): boolean =>
+      fits(cell, { above: [...cells, ...group.slice(0, index)], below, history });
+    // A note usually explains the code beside it, so they move together.
+    if (group.every(fitsHere)) cells.push(...group);
+    else for (const cell of group) displaced.add(cell);
+  };
+  placeFollowers("", lesson);
+  for (const [index, theirs] of lesson.entries()) {
+    const own = mine.get(theirs.id);
+    const below = lesson.slice(index + 1);
+    if (!own || own.source === theirs.source || base.isOriginal(own.id, own.source)) cells.push(theirs);
+    else if (
+      own.cell_type === theirs.cell_type &&
+      base.isOriginal(theirs.id, theirs.source) &&
+      fits(own, { above: cells, below, history, theirs })
+    )
+      cells.push(own);
+    else {
+      cells.push(theirs, asRaw(own, newId(`${replacedPrefix}${own.id}`)));
+      replaced.push(own.id);
+    }
+    cells.push(...(versions.get(theirs.id) ?? []));
+    placeFollowers(theirs.id, below);
+  }
+  const moved = copy.filter((cell) => displaced.has(cell));
+  return {
+    cells: [...cells, ...withEarlierWork(earlier, moved, history, newId)],
+    replaced,
+    hasDisplaced: moved.length > 0,
+  };
+}
+
+const asRaw = (cell: Cell, id: string): IdentifiedCell => ({
+  cell_type: "raw",
+  id,
+  metadata: {},
+  source: cell.source,
+  ...(cell.cell_type !== "code" && cell.attachments && { attachments: cell.attachments }),
+});
+
+interface Groups {
+  /** The learner's cells below each lesson cell, by its id. Those above the first have the id "". */
+  readonly followers: ReadonlyMap<string, readonly IdentifiedCell[]>;
+  /** The learner's versions of each lesson cell that previous updates have set aside. */
+  readonly versions: ReadonlyMap<string, readonly IdentifiedCell[]>;
+  /** The learner's text in passages that are gone. */
+  readonly gone: readonly IdentifiedCell[];
+  /** The cells that previous updates have moved to the end. */
+  readonly earlier: readonly IdentifiedCell[];
+}
+
+function groupLearnerCells({ lesson, copy, base, survivors, fromLesson, homeless }: Update): Groups {
+  const ids = new Set(lesson.map(({ id }) => id));
+  const [followers, versions] = [new Map<string, IdentifiedCell[]>(), new Map<string, IdentifiedCell[]>()];
+  const gone: IdentifiedCell[] = [];
+  const earlier: IdentifiedCell[] = [];
+  let group: IdentifiedCell[] = [];
+  let anchorId = "";
+  followers.set("", group);
+  for (const cell of copy) {
+    const { id, source } = cell;
+    const isOriginal = base.isOriginal(id, source);
+    if (survivors.has(id) || (ids.has(id) && !isOriginal)) followers.set((anchorId = id), (group = []));
+    else if (id === earlierWorkId || (group === earlier && !homeless.has(cell))) (group = earlier).push(cell);
+    else if (isOriginal) {
+      // A retained cell of an earlier release is dropped. A cell that needed it gets its own copy at the end.
+      if (!isKeptId(id) && (cell.cell_type === "code" || /^#+ /m.test(source))) group = gone;
+    } else if (fromLesson.has(id) || homeless.has(cell)) (group = gone).push(cell);
+    else if (group !== gone && isReplacementOf(id, anchorId))
+      versions.set(anchorId, [...(versions.get(anchorId) ?? []), cell]);
+    else group.push(cell);
+  }
+  return { followers, versions, gone, earlier };
+}
+
+interface Surroundings {
+  readonly above: readonly IdentifiedCell[];
+  /** The lesson's cells further down. */
+  readonly below: readonly IdentifiedCell[];
+  readonly history: History;
+  /** For an edited cell: the course's version. */
+  readonly theirs?: IdentifiedCell;
+}
+
+/** Two declarations of a name count as the same definition if their word overlap is at least this (see `isSimilar`). */
+const minSimilarity = 0.6;
+
+/** Whether the learner's code can run at this place, and leaves the lesson's code below it as it would otherwise be. */
+function fits(cell: IdentifiedCell, { above, below, history, theirs }: Surroundings): boolean {
+  const { declared } = namesOfCell(cell);
+  const original = namesOfCell(theirs);
+  const declarerOf = (name: string) => above.findLast((one) => namesOfCell(one).declared.has(name));
+  const hasLostMeaning = ({ name, statement }: Need): boolean => {
+    const now = namesOfCell(declarerOf(name)).declared.get(name) ?? "";
+    return !(isImport(statement) && isImport(now)) && !isSimilar(statement, now, minSimilarity);
+  };
+  // The learner may have overridden or removed a name on purpose, but only for code that they knew.
+  const affectsNewCode = (name: string): boolean => {
+    const [declarer, statement] = [declarerOf(name), declared.get(name)];
+    const visible = namesOfCell(declarer).declared.get(name);
+    if (statement !== undefined && isImport(statement) && isImport(visible ?? "")) return false;
+    const end = below.findIndex((one) => namesOfCell(one).declared.has(name));
+    const users = below
+      .slice(0, end === -1 ? undefined : end)
+      .filter((one) => namesOfCell(one).used.has(name));
+    if (statement === undefined && !declarer) return users.length > 0;
+    const involved = users.length > 0 && declarer ? [declarer, ...users] : users;
+    return involved.some((one) => !history.wasBeside(one, cell));
+  };
+  const needed = history.needsOf(cell).filter(({ name }) => !original.used.has(name));
+  const changed = [...declared.keys(), ...original.declared.keys()].filter(
+    (name) => declared.has(name) !== original.declared.has(name),
+  );
+  return !needed.some(hasLostMeaning) && !changed.some(affectsNewCode);
+}

@@ -1,0 +1,83 @@
+import { isLearnersId, type Notebook } from "../../kernel/ipynb/browser.ts";
+import type { LessonCell, Progress } from "../host/lessons.ts";
+import { wasRunManually, lessonCells, ourMetadata } from "./cells.ts";
+import { migrateProgress } from "./completed.ts";
+import { recordedDigests, mergeBaseFrom } from "./course-texts.ts";
+import type { LevelResults } from "./level-results.ts";
+import {
+  countedSections,
+  isFinished,
+  sectionState,
+  splitIntoSections,
+  toSectionCell,
+  type Exercises,
+} from "./sections.ts";
+import { taskOf } from "./tasks.ts";
+
+/** The learner's progress in a working copy. */
+export function progressOf(copy: Notebook, exercises: Exercises = [], levels: LevelResults = {}): Progress {
+  const cells = lessonCells(migrateProgress(copy));
+  const { workedAt } = ourMetadata(copy.metadata);
+  return {
+    ...sectionProgress(cells, exercises, levels),
+    actions: cells.filter(isActedOn).length + countEditedCells(copy, cells),
+    workedAt: typeof workedAt === "string" ? workedAt : null,
+  };
+}
+
+/** Counts the completed sections and picks the one to continue with. */
+export function sectionProgress(
+  cells: readonly LessonCell[],
+  exercises: Exercises = [],
+  levels: LevelResults = {},
+): Omit<Progress, "actions" | "workedAt"> {
+  const all = splitIntoSections(cells).map((one) => ({
+    cells: one,
+    ...sectionState(one.map(toSectionCell), exercises, levels),
+  }));
+  const counted = countedSections(all);
+  const latest = counted.findLastIndex((section) => section.cells.some(isActedOn));
+  const open = counted.filter((section) => !isFinished(section));
+  const next = open.find((section) => counted.indexOf(section) >= latest) ?? open[0];
+  const newTasks = all.flatMap((section) => section.newTasks).length;
+  return {
+    sections: counted.length,
+    sectionsDone: counted.length - open.length,
+    section: next ? counted.indexOf(next) + 1 : counted.length,
+    ...(next && { cell: next.cells[0]!.id }),
+    ...(newTasks > 0 && { newTasks }),
+    minutesLeft: all.reduce((sum, { minutesLeft }) => sum + minutesLeft, 0),
+  };
+}
+
+/**
+ * What an update has added: the id of the first cell of each new section, and of the first new task in each other section.
+ *
+ * @param had the ids of the cells before the update.
+ */
+export function newMaterial(
+  cells: readonly LessonCell[],
+  had: ReadonlySet<string>,
+): Readonly<Record<"sections" | "tasks", readonly string[]>> {
+  const isNew = ({ id }: LessonCell): boolean => !had.has(id);
+  const all = splitIntoSections(cells);
+  const known = all.filter((section) => !section.every(isNew));
+  return {
+    sections: all.filter((section) => !known.includes(section)).map(([first]) => first!.id),
+    tasks: known.flatMap((section) => section.find((cell) => isNew(cell) && taskOf(cell) !== null)?.id ?? []),
+  };
+}
+
+const isActedOn = (cell: LessonCell): boolean =>
+  cell.kind === "code" ? wasRunManually(cell) || cell.isCompleted === true : cell.answer !== undefined;
+
+/** The number of cells that the learner has edited or added. Edits cannot be detected in copies from the first release. */
+function countEditedCells(copy: Notebook, cells: readonly LessonCell[]): number {
+  const digests = recordedDigests(copy);
+  const texts = mergeBaseFrom(digests);
+  return cells.filter(({ id, source }) =>
+    isLearnersId(id)
+      ? source.trim() !== "" && !texts.isOriginal(id, source)
+      : digests[id] !== undefined && !texts.isOriginal(id, source),
+  ).length;
+}

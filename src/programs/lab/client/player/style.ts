@@ -1,7 +1,0 @@
-import { themeInShadow } from "../../../../course/figures/index.ts";
-import { stageStyle } from "../../../../course/figures/stage/index.ts";
-import stageCss from "../stage/stage.css?inline";
-import playerCss from "./player.css?inline";
-
-/** The styles that the player and the board share. */
-export const playerStyle = themeInShadow + playerCss + stageStyle + stageCss;

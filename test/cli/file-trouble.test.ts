@@ -1,0 +1,22 @@
+import { readFile, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { describeFileError } from "../../src/platform/command/errors.ts";
+
+const errorMessageOf = (attempt: Promise<unknown>): Promise<string> =>
+  attempt.then(() => "none", describeFileError);
+
+it("describeFileError explains common file system errors", async () => {
+  expect(await errorMessageOf(readFile(join(tmpdir(), "no-such-folder-at-all/x")))).toMatchInlineSnapshot(
+    `"no such file or folder"`,
+  );
+  expect(await errorMessageOf(readFile(tmpdir()))).toBe("it is a folder");
+  expect(await errorMessageOf(writeFile(join(import.meta.filename, "x"), ""))).toMatchInlineSnapshot(
+    `"part of its path is a file, not a folder"`,
+  );
+});
+
+it("describeFileError falls back to the message of an unknown error", () => {
+  expect(describeFileError(new Error("The dog ate it."))).toBe("The dog ate it.");
+});

@@ -1,8 +1,0 @@
-import { variationsOf } from "../../../../src/course/judge/exercise.ts";
-import { reference } from "../../../../src/course/judge/exercises/compaction/mutants.ts";
-
-export const planted = variationsOf(reference, {
-  "looks at the first four nodes only": {
-    mayForget: ({ needs, ...entry }) => reference.mayForget({ ...entry, needs: needs.slice(0, 4) }),
-  },
-});

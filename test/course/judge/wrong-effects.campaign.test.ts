@@ -1,8 +1,0 @@
-import { describe, vi } from "vitest";
-import { moreExamples } from "../../always.ts";
-
-vi.stubEnv(moreExamples, "1");
-
-describe("every mutation of the effects", async () => {
-  await import("./wrong-effects.slow.test.ts");
-});

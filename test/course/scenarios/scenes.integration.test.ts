@@ -1,0 +1,90 @@
+import { describe, expect, it } from "vitest";
+import type { Playback } from "../../../src/figures/player/index.ts";
+import { playbackOf } from "../../../src/figures/player/player.ts";
+import {
+  firstChangeScene,
+  floodTonight,
+  floodWords,
+  newLeaderScene,
+  newMembersScene,
+  newSlotScene,
+  nextSlotScene,
+  oldEntryScene,
+} from "../../../src/course/scenarios/index.ts";
+import { leaseScene, quorumReadScene } from "../../../src/api/deprecated/scenarios/reads/scenes.ts";
+import { voteScene } from "../../../src/api/deprecated/scenarios/raft/scenes.ts";
+import { secondBlockScene } from "../../../src/api/deprecated/systems/chain.ts";
+import { lateWriteScene } from "../../../src/api/deprecated/systems/chubby.ts";
+import {
+  minutesScene,
+  powerFailureScene,
+} from "../../../src/api/deprecated/systems/notes-on-trial/scenes.ts";
+import { brokenVersionScene } from "../../../src/api/deprecated/systems/service-mesh.ts";
+import { twoOfThreeScene } from "../../../src/course/systems/stream-layer/index.ts";
+import type { ProtocolTypes } from "../../../src/protocols/core/index.ts";
+import type { Scene } from "../../../src/course/scenarios/scene.ts";
+import { spaceTime } from "../../../src/figures/index.ts";
+
+/** What comes of each choice: the verdicts at the end of all runs that begin with it. */
+function endingsOf({ situations }: Playback): readonly (readonly [choice: string, verdict: string])[] {
+  const ends = (at: number, choice: string): readonly (readonly [string, string])[] => {
+    const { moves, ending } = situations[at]!;
+    if (moves.length === 0) return [[choice, ending?.verdict ?? "?"]];
+    return moves.flatMap((move) => ends(move.to, move.isRule === true ? "rule" : (move.choice ?? choice)));
+  };
+  return ends(0, "none");
+}
+
+const played =
+  <V extends ProtocolTypes>(build: () => Scene<V>) =>
+  (): Playback => {
+    const scene = build();
+    return playbackOf(scene.run.trace, scene);
+  };
+
+const scenes = {
+  "the next slot": played(nextSlotScene),
+  "new members": played(newMembersScene),
+  "a lease": played(leaseScene),
+  "a quorum read": played(quorumReadScene),
+  "a vote": played(voteScene),
+  "an old entry": played(oldEntryScene),
+  "the first change": played(firstChangeScene),
+  "a new leader": played(newLeaderScene),
+  "a new slot": played(newSlotScene),
+  "a second block": played(secondBlockScene),
+  "a late write": played(lateWriteScene),
+  "the minutes of a meeting": played(minutesScene),
+  "a power failure": played(powerFailureScene),
+  "a broken version": played(brokenVersionScene),
+  "two of three disks": played(twoOfThreeScene),
+};
+
+/** The one wrong answer that does no harm: not using a lease that is still valid. */
+const needlessWait = "Wait until a majority renews my lease";
+
+describe.each(Object.entries(scenes))("interactive scene: %s", (_, play) => {
+  it("following the protocol ends well, and every wrong choice ends in a violation", () => {
+    const endings = endingsOf(play());
+    const mistakes = endings.filter(([choice]) => choice !== "rule" && choice !== needlessWait);
+    expect(mistakes.length).toBeGreaterThan(0);
+    expect(new Set(mistakes.map(([, verdict]) => verdict))).toEqual(new Set(["broken"]));
+    const rule = endings.filter(([choice]) => choice === "rule");
+    expect(new Set(rule.map(([, verdict]) => verdict))).toEqual(new Set(["good"]));
+  });
+});
+
+it("floodTonight does not describe the flood as a client's request", () => {
+  const [{ trace }, options] = floodTonight();
+  const texts = playbackOf(trace, options).situations.flatMap(({ moves }) => moves.map(({ text }) => text));
+  expect(texts).toContain("The water reaches Kurla.");
+  expect(texts.join()).not.toContain("client");
+});
+
+it("floodTonight's alt text describes the nodes' common decision once", () => {
+  const [{ trace }] = floodTonight();
+  const { alt } = spaceTime(trace, { words: floodWords });
+  expect(alt).toMatchInlineSnapshot(
+    `"Space-time diagram of 3 nodes from 0 µs to 60 ms: 6 messages (6 warning), 1 lost. 3 nodes: each closes its gate, Bandra first, at 0 µs."`,
+  );
+});

@@ -1,5 +1,0 @@
-import { installPeers } from "../../peers/index.ts";
-import { inKernel } from "./in-kernel.ts";
-
-process.env["JUPYTER_PATH"] = installPeers();
-inKernel("tslab");

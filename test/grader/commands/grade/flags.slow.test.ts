@@ -1,0 +1,127 @@
+/** Grades that the instructor has to review because of what the file is, or of what the platform already has. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { grade } from "../../../../src/grader/commands/grade/run.ts";
+import { writeFiles } from "../../fixtures.ts";
+import { oneHomework, right, stub } from "./one-homework.ts";
+
+const confirmed = (student: string, change = "points: 0") =>
+  `adjust: [{ student: ${student}, exercise: ballots, ${change}, because: reviewed }]`;
+
+describe("a submission", () => {
+  const onTime = "Asha Rao 2026-10-10 ballots.ts";
+  const using = (code: string) => right.replace(/function nextBallot[^{]*{/, `$& ${code};`);
+
+  it.each([
+    ["the stub in UTF-16", Buffer.from(`\uFEFF${stub}`, "utf16le"), "are the unchanged stub"],
+    ["correct, but for an unused clock", using("Date.now()"), "something that the sandbox forbids"],
+    [
+      "correct, but for a global that only Node has",
+      using("new URL('http://localhost')"),
+      "something that the sandbox forbids",
+    ],
+  ])("is flagged if it is %s, and keeps its points once that is confirmed", async (_, text, flag) => {
+    const open = await oneHomework({ [onTime]: text });
+    expect(await open.grade()).toBe(5);
+    expect(open.said()).toContain(flag);
+    const settled = await oneHomework({ [onTime]: text }, confirmed("Asha Rao"));
+    expect(await settled.grade()).toBe(0);
+    expect(settled.points()).toEqual(open.points());
+  });
+
+  it("is not flagged for a misspelt name, which would fail anywhere", async () => {
+    expect(await (await oneHomework({ [onTime]: using("nxet()") })).grade()).toBe(0);
+  });
+});
+
+describe("a grade on the platform", () => {
+  const worksheet = (asha: string, bela = "", comment = "") => ({
+    "worksheet.csv": `Identifier,Full name,Status,Grade,Maximum grade,Last modified (submission),Feedback comments
+Participant 11,Asha Rao,Submitted for grading - 10 hours late,"${asha}",100.00,2026-10-12 10:00,${comment}
+Participant 12,Bela Sen,No submission,${bela},100.00,-,
+Participant 13,Chitra Das,Submitted for grading,,100.00,2026-10-10 10:00,`,
+  });
+  const inMoodle = {
+    "Asha Rao_11_assignsubmission_file/ballots.ts": right,
+    "Chitra Das_13_assignsubmission_file/ballots.ts": right,
+  };
+
+  it("is flagged and left out of the upload if we did not give it, even without a submission", async () => {
+    const { grade, said, read } = await oneHomework({ ...inMoodle, ...worksheet("100.00", "85.00") });
+    expect(await grade()).toBe(5);
+    expect(said()).toMatch(/"Asha Rao".*Moodle has 100.00 of 100, and the grader 90\./);
+    expect(said()).toMatch(/"Bela Sen".*Moodle has 85.00 of 100, and the grader 0\./);
+    expect(read("moodle.csv").match(/Participant \d+/g)).toEqual(["Participant 13"]);
+  });
+
+  it("leaves an empty upload if every submission has one", async () => {
+    const { grade, read } = await oneHomework({
+      "Asha Rao_11_assignsubmission_file/ballots.ts": right,
+      ...worksheet("100.00"),
+    });
+    expect(await grade()).toBe(5);
+    expect(read("moodle.csv")).not.toContain("Participant");
+  });
+
+  it.each([
+    ["set: 10", "100"],
+    ["points: 0", "90"],
+  ])("is settled by %j, and %s is uploaded", async (change, uploaded) => {
+    const { grade, read } = await oneHomework(
+      { ...inMoodle, ...worksheet("95.00") },
+      confirmed("Asha Rao", change),
+    );
+    expect(await grade()).toBe(0);
+    expect(read("moodle.csv")).toContain(`Asha Rao,${uploaded},`);
+  });
+
+  it.each([
+    ["it equals ours", worksheet("90,00", "0.00"), 0],
+    [
+      "our comment shows that we uploaded it",
+      worksheet("70.00", "", "Total: 7 of 10<br>Ballots: 7 of 10"),
+      0,
+    ],
+    ["it was changed after our upload", worksheet("75.00", "", "Total: 7 of 10<br>Ballots: 7 of 10"), 5],
+  ])("gives the exit code that fits if %s", async (_, table, code) => {
+    expect(await (await oneHomework({ ...inMoodle, ...table })).grade()).toBe(code);
+  });
+
+  it("is recognised as ours after the rules have changed twice", async () => {
+    const { grade, folder, points } = await oneHomework({ ...inMoodle, ...worksheet("90.00") });
+    const rules = readFileSync(join(folder, "course.yaml"), "utf8");
+    for (const perDay of [10, 20, 30, 30]) {
+      await writeFiles(folder, { "course.yaml": rules.replace("10%", `${perDay}%`) });
+      expect(await grade()).toBe(0);
+    }
+    expect(points()[0]).toBe(7);
+  });
+
+  it("is flagged by paxoslab grade too", async () => {
+    const { submissions, folder, said } = await oneHomework({ ...inMoodle, ...worksheet("50.00") });
+    const flags = { format: "moodle", exercise: ["ballots"], allowWeakIsolation: true, jobs: 1 } as const;
+    const out = join(folder, "upload.csv");
+    expect(await grade([submissions], { ...flags, roster: join(submissions, "worksheet.csv"), out })).toBe(5);
+    expect(said()).toContain("Moodle has 50.00 of 100");
+    expect(readFileSync(out, "utf8")).not.toContain("Asha");
+  });
+
+  it("is flagged in Canvas's gradebook, in the column of this homework only", async () => {
+    const { grade, folder, said, read } = await oneHomework({
+      "raoasha_101_1_ballots.ts": right,
+      "senbela_102_2_ballots.ts": right,
+    });
+    await writeFiles(folder, {
+      "class.csv": `Student,ID,SIS User ID,hw1 (71),hw2 (72)\nPoints Possible,,,10,10\n"Rao, Asha",101,0012340,EX,\n"Sen, Bela",102,0012341,10.00,3`,
+    });
+    expect(await grade()).toBe(5);
+    expect(said().match(/Canvas has \S+/g)).toEqual(["Canvas has EX"]);
+    expect(
+      read("../total.csv")
+        .trim()
+        .split(/\r?\n/)
+        .map((row) => row.split(",").at(-1)),
+    ).toEqual(["student number", "0012340", "0012341"]);
+  });
+});

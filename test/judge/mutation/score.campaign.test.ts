@@ -1,0 +1,16 @@
+import { expect, it } from "vitest";
+import { seedsInTurn } from "../../support/turns.ts";
+import { exercises } from "../core/all-exercises.ts";
+import { mutationScore } from "./score.ts";
+
+const corpora = seedsInTurn(20, { every: 5 });
+
+it.each(exercises)(
+  "every mutant of $slug is killed, equivalent, or allowed by the contract",
+  async (exercise) => {
+    const { problems, killed } = await mutationScore(exercise, corpora);
+    expect(problems).toEqual([]);
+    expect(killed).toBeGreaterThan(0);
+  },
+  1_800_000,
+);

@@ -1,0 +1,251 @@
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { BrowserContextOptions } from "playwright-core";
+import { expect, onTestFinished, test } from "vitest";
+import { rounds } from "../../../../src/course/repair/index.ts";
+import { startLab } from "../../../../src/lab/server/index.ts";
+import { solutions } from "../../../course/levels/solutions.ts";
+import { correctTables } from "../../../course/repair/support.ts";
+import { folderOfTest } from "../../../support/folders.ts";
+import { inTurn } from "../../../support/turns.ts";
+import { playOn } from "../board.ts";
+import { launchBrowser } from "../../../support/browser.ts";
+import { finale, fourthAttack, RepairOnPage, rightCards, thirdAttack, wholeGame } from "../opening.ts";
+import { describeInBrowser } from "./suite.ts";
+import { isHardToTap, targetsOn } from "./targets.ts";
+
+/** A first visit to the course. @param levels the results that the work folder already has. */
+async function visit(options: BrowserContextOptions = {}, levels?: object) {
+  const work = folderOfTest();
+  if (levels) await writeFile(join(work, "levels.json"), JSON.stringify({ version: 1, levels }));
+  const lab = await startLab({
+    port: 0,
+    notebooks: join(import.meta.dirname, "../../../../notebooks"),
+    work,
+  });
+  const page = await (await launchBrowser()).newPage({ viewport: { width: 1366, height: 768 }, ...options });
+  const errors: string[] = [];
+  page.on("pageerror", ({ message }) => errors.push(message));
+  onTestFinished(async () => {
+    await page.context().close();
+    await lab.close();
+    expect(errors).toEqual([]);
+  });
+  await page.goto(lab.url);
+  const stored = async () => JSON.parse(await readFile(join(work, "levels.json"), "utf8")).levels;
+  const open = async (path: string) => page.goto(new URL(path, lab.url).href);
+  return { page, stored, open, game: new RepairOnPage(page) };
+}
+
+describeInBrowser("Beat the checker", {}, () => {
+  test.each([
+    ["laptop", { viewport: { width: 1366, height: 768 }, hasTouch: true }],
+    ["phone", { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }],
+  ])(
+    "is won on a %s by taps alone, without scrolling or any worker, and leads to why the rules work",
+    async (_, device) => {
+      const { page, stored } = await visit(device);
+      const workers: string[] = [];
+      page.on("worker", (worker) => workers.push(worker.url()));
+      const game = new RepairOnPage(page, undefined, async (button) => {
+        await button.waitFor();
+        // The game itself has to bring each control into view.
+        await expect
+          .poll(async () =>
+            (await targetsOn(game.board)).filter(({ name }) => name !== "Undo").filter(isHardToTap),
+          )
+          .toEqual([]);
+        await button.tap();
+      });
+      await game.press(...wholeGame);
+      await game.see("You have invented Paxos.");
+      await game.see("88,905 situations");
+      expect([workers, await page.evaluate(() => document.documentElement.scrollWidth)]).toEqual([
+        [],
+        device.viewport.width,
+      ]);
+      await expect.poll(stored).toMatchObject({ 0: { best: 5, repairs: { length: 6 } } });
+      await page.getByRole("link", { name: "Why your rules work" }).tap();
+      await page.waitForURL(/01-bmc-meeting/);
+      const heading = page.getByRole("heading", { name: "Why your rules work" });
+      await expect.poll(async () => (await heading.boundingBox())?.y).toSatisfy((y) => y > 0 && y < 300);
+      await page.getByRole("heading", { name: "Building a better vote" }).scrollIntoViewIfNeeded();
+      await game.see("You have invented Paxos.");
+    },
+  );
+
+  test("shows the guilty line, and says when round 4's attack has failed or its rule is negated", async () => {
+    const { game } = await visit();
+    await game.win(1, 3);
+    await game.press(...fourthAttack.slice(0, 2), ...thirdAttack.slice(0, 2), ...fourthAttack.slice(2, 4));
+    await game.see("both now back one plan");
+    expect(await game.board.locator(".guilty").count()).toBe(0);
+    await game.press("Undo", "Undo", "Undo", "Undo", ...fourthAttack.slice(2), "Repair it");
+    expect(await game.board.locator(".guilty code").textContent()).toBe("mayVote: true");
+    await game.board
+      .getByRole("cell", { name: "a rule is broken: after answering #2" })
+      .waitFor({ state: "attached" });
+    await game.submit("attempt < answered");
+    await game.see("Your line says when to refuse.");
+  });
+
+  test("asks the sixth question of whoever has won five rounds, and judges a typed answer in the chamber", async () => {
+    const repairs = correctTables(rounds).map((table) => ({ line: "mine", table, states: 1234 }));
+    const { page, game, stored } = await visit({}, { 0: { moves: [], best: 5, repairs } });
+    await page.getByRole("link", { name: /^0 · .*✓ won/ }).click();
+    await game.see("1,234 situations");
+    await game.press("All but one.");
+    await game.see("0 vote for the drains and 0 vote for the pumps. Nothing is signed.");
+    await game.submit("voters.length >= 113");
+    await game.see("The drains and the pumps are signed.");
+    await game.submit("2 * voters.length > all");
+    await game.see("227 vote for the pumps. The pumps are signed.");
+    await expect
+      .poll(stored)
+      .toMatchObject({ 0: { best: 5, repairs: [...repairs, { line: "2 * voters.length > all" }] } });
+  });
+
+  test("keeps a typed rule that a card in another tab has replaced", async () => {
+    const { page, game, stored } = await visit();
+    await game.skipAttack(1);
+    const other = await (
+      await launchBrowser()
+    ).newPage({ storageState: await page.context().storageState() });
+    onTestFinished(async () => other.context().close());
+    await other.goto(page.url());
+    const stale = new RepairOnPage(other);
+    await stale.see("round 1 of 5");
+    await game.submit("voters.length > 1");
+    await expect.poll(stored).toMatchObject({ 0: { repairs: [{ line: "voters.length > 1" }] } });
+    await stale.button(/Show me|Repair it/).waitFor();
+    if (await stale.button("Show me").isVisible()) await stale.press("Show me");
+    await stale.press("Repair it", rightCards[0]!);
+    await expect.poll(stored).toMatchObject({ 0: { replaced: [{ line: "voters.length > 1" }] } });
+    await page.reload();
+    await game.see("Your earlier rule: voters.length > 1");
+  });
+
+  test("stops a counterexample where the rule makes the difference, and marks the defeated card", async () => {
+    const { game } = await visit();
+    await game.skipAttack(1);
+    await game.press("Any two, or Bandra’s alone.");
+    await game.see("Colaba has the vote of Bandra, and that is enough.");
+    await game.board.page().clock.install();
+    await game.board.page().clock.runFor(10_000);
+    expect(await game.board.locator(".bar span").textContent()).toBe("step 2 of 5");
+    await game.button("Play").press("ArrowLeft");
+    expect(await game.board.getByRole("slider").inputValue()).toBe("1");
+    await game.board.getByRole("slider").press("ArrowRight");
+    await game.see("Colaba has the vote of Bandra, and that is enough.");
+    await game.press("Play", "Step forward", "Step forward");
+    await game.see("Bandra and the other two have nobody in common");
+    await game.press("Try another rule");
+    expect(await game.board.locator(".defeated").textContent()).toContain("alone. ✕ unsafe");
+  });
+
+  test("says when an attack can no longer succeed, and resumes it after a reload", async () => {
+    const { page, game, stored } = await visit();
+    await game.press(/drains .* to Bandra/, /drains .* to Kurla/, /drains .* to Andheri/);
+    await game.see("Nobody is left to vote for the other plan.");
+    await game.press("Undo");
+    await expect.poll(stored).toMatchObject({ 0: { moves: [{ length: 4 }] } });
+    await page.reload();
+    await game.press(/pumps .* to Andheri/);
+    await game.see("Two contracts");
+  });
+
+  test("answers each mistake in a typed line with a sentence, and keeps the line", async () => {
+    const { game } = await visit();
+    await game.skipAttack(1);
+    for (const [line, sentence] of [
+      ["voters.length >=", "That is not a complete line of JavaScript."],
+      ["voters.lenght > 1", "voters has no property “lenght”."],
+      ["voter.length > 1", "your line fails: voter is not defined."],
+      ["(voters) => true", "Write only what comes after the arrow."],
+      ["Math.random() < 2", "yours draws a random number"],
+      ["while (true) {}", "Is there an endless loop?"],
+      ["document.title = 1", "document is not defined"],
+      ['"<img src=x onerror=alert(1)>"', 'your line gives "<img src=x onerror=alert(1)>"'],
+      ["(postMessage({ table: 9 }), true)", "A rule must not send messages."],
+      [`true${" || true".repeat(40)}`, "A line can have at most 300 characters."],
+    ] as const) {
+      await game.submit(line);
+      await game.see(sentence);
+      expect(await game.board.getByRole("textbox").inputValue()).toBe(line);
+    }
+    await expect.poll(() => game.board.page().workers()).toEqual([]);
+    await game.submit("if (voters.includes(“Kurla”)) return true; return false;");
+    await game.see("Kurla crashes.");
+  });
+
+  test("passes a correct line that is not ours, searches on from it, and can be stopped", async () => {
+    const { page, game } = await visit();
+    await game.win(1, 3);
+    await game.skipAttack(4);
+    await game.submit("attempt >= answered || vote?.plan === plan");
+    await game.press("Stop");
+    await expect.poll(() => page.workers()).toEqual([]);
+    await game.submit("attempt === answered");
+    await game.see("That is not the usual rule, but it works.");
+    await game.press("Next round");
+    await game.win(5, 5);
+    await game.see("47,649 situations");
+  });
+
+  test("shows a stored line without running it, and resumes before a rule that does not fit", async () => {
+    const repairs = [
+      { line: "<b>while (true) {}</b>", table: "1110000", states: 200 },
+      { line: "true", table: "00", states: 1 },
+    ];
+    const { page, game } = await visit({}, { 0: { moves: [], best: null, repairs } });
+    await game.see("round 2 of 5");
+    await game.see("enough: <b>while (true) {}</b>");
+    expect(page.workers()).toEqual([]);
+  });
+
+  test("takes the place of lesson 01's cells, and completes its section when it is won there", async () => {
+    const { page, game, open, stored } = await visit();
+    await open("/lessons/01-bmc-meeting#cell:beat-the-checker");
+    const done = page
+      .locator(".contents a", { hasText: "Building a better vote" })
+      .locator('[data-progress="done"]');
+    await game.win(1, 4);
+    expect(await done.count()).toBe(0);
+    await game.win(5, 5);
+    await done.waitFor({ state: "attached" });
+    expect(await page.getByText(/Outside the lab|attackRule/).count()).toBe(0);
+    await game.press(...finale, "Clear my rules");
+    await expect.poll(stored).toMatchObject({ 0: { best: 5, repairs: [] } });
+  });
+});
+
+describeInBrowser("a level of Raft", {}, () => {
+  test.each(
+    inTurn([
+      [
+        10,
+        "If its last term is at least the voter’s.",
+        "ends at index 1 in term 1",
+        "(candidate.term - voter.term || candidate.index - voter.index) >= 0",
+      ],
+      [11, "Unless it is the first entry", "does not commit entry 1", "term >= currentTerm - 1"],
+    ]),
+  )("%i lets its winner supply the rule, and keeps it", async (number, wrongCard, turningPoint, line) => {
+    const { page, open, stored } = await visit();
+    await open(`/#level-${number}`);
+    const level = new RepairOnPage(page, `Level ${number}:`);
+    await playOn(level.board, solutions[number]!);
+    expect(await level.board.locator(".diff del").count()).toBe(0);
+    await level.press("Repair it", wrongCard);
+    await level.see(turningPoint);
+    await level.press("Try another rule");
+    await level.submit(line);
+    await level.see("✓ Your rule holds.");
+    await level.press("Undo");
+    await expect
+      .poll(stored)
+      .toMatchObject({ [number]: { best: solutions[number]!.length, repairs: [{ line }] } });
+    await page.reload();
+    expect(await level.board.locator(".diff del code").textContent()).toBe(line);
+  });
+});

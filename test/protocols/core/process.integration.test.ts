@@ -1,0 +1,148 @@
+import { describe, expect, expectTypeOf, test } from "vitest";
+import { player } from "../../../src/figures/player/index.ts";
+import { steadyNetwork } from "../../../src/course/scenarios/index.ts";
+import { at, simulate } from "../../../src/engine/sim/index.ts";
+import {
+  milliseconds,
+  Process,
+  protocolOf,
+  type NodeId,
+  type ProcessTypes,
+} from "../../../src/protocols/core/index.ts";
+
+class Tally extends Process<Tally, { total: number }> {
+  static durable = ["amounts"] as const;
+  amounts = new Map<NodeId, number[]>();
+  seen = new Set<number>();
+  starts = 0;
+  get total() {
+    return [...this.amounts.values()].flat().reduce((sum, amount) => sum + amount, 0);
+  }
+  onStart() {
+    this.starts++;
+  }
+  onGive({ amount }: { amount: number }) {
+    this.broadcast("add", { amounts: [amount] });
+    this.setTimer("report", { min: milliseconds(50), max: milliseconds(50) });
+  }
+  onAdd({ amounts }: { amounts: number[] }, from: NodeId) {
+    this.seen.add(amounts[0]!);
+    this.amounts.set(from, amounts);
+    this.save();
+    amounts.push(...(from === 9 ? [1] : []));
+  }
+  onReport() {
+    this.decide({ total: this.total });
+  }
+}
+
+type V = ProcessTypes<Tally>;
+const protocol = protocolOf(Tally, 3);
+const context = { self: 1, now: 0 };
+const add = (state: V["state"], from: NodeId, amount: number) =>
+  protocol.step(state, { kind: "message", from, message: { kind: "add", amounts: [amount] } }, context);
+
+test("runs in the simulator, where a restart keeps only the durable fields, and on the stage", () => {
+  const run = simulate({
+    protocol,
+    nodes: 3,
+    seed: 1,
+    network: steadyNetwork,
+    schedule: [
+      at<V>(0, { kind: "request", node: 0, request: { kind: "give", amount: 5 } }),
+      at<V>(milliseconds(100), { kind: "crash", node: 1 }),
+      at<V>(milliseconds(110), { kind: "restart", node: 1, disk: "kept" }),
+      at<V>(milliseconds(120), { kind: "request", node: 1, request: { kind: "give", amount: 7 } }),
+    ],
+  });
+  expect(run.decisions.map(({ node, decision }) => [node, decision.total])).toEqual([
+    [0, 5],
+    [1, 12],
+  ]);
+  const labels = player(run, { title: "Two gifts" }).playback.cards.flatMap(
+    ({ picture }) => picture?.disk.map(([label]) => label) ?? [],
+  );
+  expect(new Set(labels)).toEqual(new Set(["amounts"]));
+});
+
+test("a restart resets what was not saved, and then calls onStart", () => {
+  const started = protocol.step(
+    protocol.initial(1),
+    { kind: "start", persisted: { amounts: [[0, [5]]] } },
+    context,
+  );
+  expect(started).toEqual({ state: { amounts: [[0, [5]]], seen: [], starts: 1 }, effects: [] });
+});
+
+test("the order in which a Set or a Map was filled makes no difference to the state", () => {
+  const oneWay = add(add(protocol.initial(1), 2, 10).state, 0, 9).state;
+  expect(add(add(protocol.initial(1), 0, 9).state, 2, 10).state).toEqual(oneWay);
+  expect(oneWay.seen).toEqual([9, 10]);
+});
+
+test("a handler changes neither its input nor what it has already saved", () => {
+  const message = { kind: "add" as const, amounts: [4] };
+  const { state, effects } = protocol.step(
+    protocol.initial(1),
+    { kind: "message", from: 9, message },
+    context,
+  );
+  expect([message.amounts, state.amounts]).toEqual([[4], [[9, [4, 1]]]]);
+  expect(effects).toEqual([{ kind: "persist", value: { amounts: [[9, [4]]] } }]);
+});
+
+test("the types follow from the fields and the handlers", () => {
+  expectTypeOf<keyof V["state"]>().toEqualTypeOf<"amounts" | "seen" | "starts">();
+  expectTypeOf<V["state"]["seen"]>().toEqualTypeOf<readonly number[]>();
+  expectTypeOf<V["message"]["kind"]>().toEqualTypeOf<"give" | "add" | "report">();
+  expectTypeOf<V["timer"]>().toEqualTypeOf<"report">();
+  expectTypeOf<V["decision"]>().toEqualTypeOf<{ total: number }>();
+  class Wrong extends Process<Wrong> {
+    onPing({ count }: { count: number }) {
+      // @ts-expect-error There is no such handler.
+      this.send(0, "pong", { count });
+      // @ts-expect-error The field has another type.
+      this.broadcast("ping", { count: "1" });
+      // @ts-expect-error The fields are missing.
+      this.send(0, "ping");
+    }
+  }
+  expect(protocolOf(Wrong, 1).name).toBe("Wrong");
+});
+
+describe("says what is wrong with", () => {
+  class Hidden extends Process<Hidden> {
+    #count = 0;
+    onAdd() {
+      this.decide(++this.#count);
+    }
+  }
+  class Arrow extends Process<Arrow> {
+    onAdd = () => this.decide(1);
+  }
+  class Misspelt extends Process<Misspelt> {
+    static durable = ["cuont"];
+    count = 0;
+  }
+  class Hasty extends Process<Hasty> {
+    onSave() {
+      this.save();
+    }
+    async onWait() {
+      await Promise.resolve(this.id);
+    }
+  }
+  const ask = (request: unknown) =>
+    protocolOf(Hasty, 1).step({}, { kind: "request", request: request as never }, context);
+  test.each([
+    ["another class", () => protocolOf(Map as never, 3), "needs a class that extends Process"],
+    ["a list of nodes", () => protocolOf(Tally, [0, 1] as never), "needs the number of nodes"],
+    ["a private field", () => protocolOf(Hidden, 3), "Hidden has the private field #count"],
+    ["a handler in a field", () => protocolOf(Arrow, 3), "The field onAdd of Arrow is a function"],
+    ["an unknown durable field", () => protocolOf(Misspelt as never, 3), 'Misspelt.durable lists "cuont"'],
+    ["a write without durable fields", () => ask({ kind: "save" }), "must list the fields to save"],
+    ["an async handler", () => ask({ kind: "wait" }), "Hasty.onWait must not be async"],
+    ["an unknown kind", () => ask({ kind: "fly" }), "Hasty has no method onFly for the request"],
+    ["a request without a kind", () => ask("fly"), "which has no kind"],
+  ])("%s", (_, act, message) => expect(act).toThrow(message));
+});

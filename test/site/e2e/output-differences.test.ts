@@ -1,0 +1,46 @@
+import { expect, test } from "vitest";
+import { parseNotebook, type Notebook } from "../../../src/kernel/ipynb/index.ts";
+import { outputDifferences } from "./output-differences.ts";
+
+/** A notebook with one cell, which has printed this. */
+const printed = (text: string): Notebook =>
+  parseNotebook(
+    JSON.stringify({
+      nbformat: 4,
+      nbformat_minor: 5,
+      metadata: {},
+      cells: [
+        {
+          cell_type: "code",
+          id: "search",
+          metadata: {},
+          execution_count: 1,
+          source: "",
+          outputs: [{ output_type: "stream", name: "stdout", text }],
+        },
+      ],
+    }),
+    "one-cell.ipynb",
+  );
+
+const found = (states: number, rest: string): Notebook =>
+  printed(`${states} unique states of 900 generated, depth 9, in ${rest}`);
+
+const slow =
+  "1.2 s (257 per second), 4.0 MB; the protocol's own code was called 2,497 times; 12 steps not taken, out of bounds.";
+const fast =
+  "90 ms, 3.9 MB; the protocol's own code was called 2,527 times; 9 steps not taken, out of bounds.";
+
+test("outputDifferences ignores output that depends on the machine's speed", () => {
+  expect(outputDifferences(found(310, slow), found(310, fast))).toEqual([]);
+});
+
+test("outputDifferences reports a different state count, unless the cell is exempt", () => {
+  const [kernel, browser] = [found(310, slow), found(311, slow)];
+  expect(outputDifferences(kernel, browser)).toEqual([
+    expect.stringMatching(
+      /^cell search, output 1: the kernel shows ".*310 unique.*, and the browser ".*311 unique/,
+    ),
+  ]);
+  expect(outputDifferences(kernel, browser, new Set(["search"]))).toEqual([]);
+});

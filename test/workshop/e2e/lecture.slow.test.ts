@@ -1,0 +1,165 @@
+import { mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { startWorkshop } from "../../../src/workshop/index.ts";
+import { needs } from "../../support/needs.ts";
+import { coursePlan } from "../course.ts";
+import { launchBrowser, whyNoBrowser, withoutOfflineCache } from "../../support/browser.ts";
+import { flawsOn, settled, slideOf } from "../../lab/e2e/deck/slides.ts";
+
+/** A room with the instructor's page and the projector in one browser, and two phones. */
+async function openRoom(plan: string | undefined) {
+  const folder = await mkdtemp(join(tmpdir(), "workshop-"));
+  const room = await startWorkshop({ host: "127.0.0.1", port: 0, folder, plan });
+  const browser = await launchBrowser();
+  onTestFinished(async () => {
+    await browser.close();
+    await room.close();
+    await rm(folder, { recursive: true, maxRetries: 5 });
+  });
+  const contextOf = async (width: number, height: number) =>
+    browser.newContext({ ...withoutOfflineCache, reducedMotion: "reduce", viewport: { width, height } });
+  const laptop = await contextOf(1280, 720);
+  const instructor = await laptop.newPage();
+  await instructor.goto(room.instructorAddress);
+  const [projector] = await Promise.all([
+    laptop.waitForEvent("page"),
+    instructor.getByRole("link", { name: "Projector" }).click(),
+  ]);
+  const phones = await Promise.all(
+    ["Asha", "Ben"].map(async (name) => {
+      const phone = await (await contextOf(390, 844)).newPage();
+      await phone.goto(room.link);
+      await phone.getByLabel("Your name").fill(name);
+      await phone.getByRole("button", { name: "Join", exact: true }).click();
+      await phone.getByRole("button", { name: "Raise your hand" }).waitFor();
+      return phone;
+    }),
+  );
+  const deck = async () => (await (await projector.locator("iframe").elementHandle()).contentFrame())!;
+  return { instructor, projector, phones, deck };
+}
+
+const hintOn = async (instructor: Page): Promise<string> =>
+  instructor.locator(".lecture [role=status]").innerText();
+
+/** Presses the key on a slide. After the step's last slide, it waits until the instructor's page has moved on. */
+async function pressOnSlide(instructor: Page, projector: Page): Promise<void> {
+  const stateOf = async () => [
+    await instructor.locator(".present-step h2").allInnerTexts(),
+    await hintOn(instructor),
+  ];
+  const before = await stateOf();
+  // Most presses get no reply, so this asks the deck for its cue, which it sends after any reply to the press.
+  const listener = await projector.evaluateHandle(() => ({
+    reply: new Promise<string>((resolve) => {
+      const channel = new BroadcastChannel("paxoslab:deck");
+      let isTurned = false;
+      channel.onmessage = ({ data: { kind } }) => {
+        if (kind === "turn") channel.postMessage({ kind: "instructor", isOpen: (isTurned = true) });
+        if (!isTurned || (kind !== "edge" && kind !== "cue")) return;
+        channel.close();
+        resolve(kind);
+      };
+    }),
+  }));
+  await instructor.keyboard.press("PageDown");
+  if ((await listener.evaluate(async ({ reply }) => reply)) === "edge")
+    await expect.poll(stateOf, { timeout: 30_000 }).not.toEqual(before);
+}
+
+const isInWindow = async (phone: Page, name: string): Promise<boolean> => {
+  const { x, width } = (await phone.getByRole("button", { name }).boundingBox())!;
+  return x >= 0 && x + width <= 390;
+};
+
+describe("a lecture in a workshop", { timeout: 400_000, ...needs(whyNoBrowser) }, () => {
+  it("goes through the ninety-minute plan with PageDown alone", async () => {
+    const { steps } = await coursePlan("90-minutes");
+    const { instructor, projector, phones, deck } = await openRoom("90-minutes");
+    const [titles, polls, slides] = [new Set<string>(), [] as string[], new Set<string>()];
+    /** What the key will do, which is nothing once the workshop is over. */
+    const next = async (): Promise<string> => {
+      let hint = "";
+      await expect
+        .poll(async () => (hint = await hintOn(instructor)), { timeout: 30_000 })
+        .toMatch(/^$|^PageDown will (?!open the slides|wait for the game)/);
+      return hint;
+    };
+    await instructor.getByText("PageDown will go to “The meeting”.").waitFor();
+    const vote = async (): Promise<void> => {
+      for (const [index, phone] of phones.entries())
+        await phone.locator(".room-bar").getByRole("radio").nth(index).check();
+      await projector.getByText("2 of 2 have answered.").waitFor();
+      expect(await flawsOn(projector)).toEqual([]);
+      polls.push(await slideOf(await deck()));
+    };
+    const play = async (): Promise<void> => {
+      for (const phone of phones) {
+        const answers = phone.locator(".ward-page [data-call] button:enabled");
+        if ((await answers.count()) > 0) await answers.first().click();
+      }
+    };
+
+    for (let hint = await next(); hint !== ""; hint = await next()) {
+      for (const title of await instructor.locator(".present-step h2").allInnerTexts()) titles.add(title);
+      if (hint.includes("wait for the players")) {
+        await play();
+        continue;
+      }
+      if (hint.includes("close the question")) await vote();
+      if (hint.includes("dismiss"))
+        await projector.locator('[data-right="true"]').getByText("✓ correct 1").waitFor();
+      if (hint.includes("slides")) {
+        await settled(await deck());
+        slides.add(await slideOf(await deck()));
+        expect(await isInWindow(phones[0]!, "Raise your hand")).toBe(true);
+        // The hint may have been that of the slide before a poll.
+        if ((await hintOn(instructor)) === hint) await pressOnSlide(instructor, projector);
+        continue;
+      }
+      await instructor.keyboard.press("PageDown");
+      if (!hint.includes("replay"))
+        await expect.poll(async () => hintOn(instructor), { timeout: 30_000 }).not.toBe(hint);
+    }
+
+    await projector.getByText("Take your work home").waitFor();
+    expect([...titles]).toEqual(steps.map(({ title }) => title));
+    expect(polls).toEqual(steps.flatMap(({ question }) => (question ? `cell:${question}` : [])));
+    expect([...slides]).toEqual(
+      expect.arrayContaining(["cell:title", "cell:beat-the-checker/4", "cell:rain-run", "cell:summary"]),
+    );
+    expect([...slides]).not.toContain("cell:meaning");
+  });
+
+  it("puts any lesson on the projector without a plan, and takes the keys from either window", async () => {
+    const { instructor, projector, phones, deck } = await openRoom(undefined);
+
+    await instructor.getByLabel("On the projector").selectOption("04-duels");
+    await phones[0]!.getByText("The instructor is at").waitFor();
+    await instructor.locator(".slide-notes").getByText("1 /").waitFor();
+    await projector.keyboard.press("PageDown");
+
+    await instructor.locator(".slide-notes").getByText("there is no monsoon to blame").waitFor();
+    expect(await slideOf(await deck())).toBe("cell:title/2");
+    await instructor.close({ runBeforeUnload: true });
+    await expect
+      .poll(async () => {
+        await projector.keyboard.press("ArrowUp");
+        return slideOf(await deck());
+      })
+      .toBe("cell:title");
+  });
+
+  it("shows the instructor which round of the opening game each participant has reached", async () => {
+    const { instructor, phones } = await openRoom(undefined);
+
+    await phones[0]!.locator(".board button.item").first().click();
+
+    await instructor.getByText("1 in round 1").click();
+    await instructor.locator("details[open]", { hasText: "Asha" }).waitFor();
+    await instructor.getByText("1 not started").waitFor();
+  });
+});

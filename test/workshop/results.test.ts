@@ -1,0 +1,74 @@
+import Papa from "papaparse";
+import { expect, test } from "vitest";
+import type { ParticipantAction, CustomQuestion } from "../../src/lab/host/room.ts";
+import { resultsCsv } from "../../src/workshop/routes.ts";
+import { applyEvent } from "../../src/workshop/room/apply-event.ts";
+import { emptyRoom, type RoomEvent } from "../../src/workshop/room/state.ts";
+
+const at = 0;
+const joins = (participant: number, name: string): RoomEvent => ({ kind: "joined", at, participant, name });
+const asks = (text: string, choices: CustomQuestion["choices"] = null, isAnonymous = false): RoomEvent => ({
+  kind: "moved",
+  at,
+  move: { kind: "ask own", own: { text, choices, isAnonymous } },
+});
+let number = 0;
+const does = (participant: number, deed: ParticipantAction): RoomEvent => ({
+  kind: "reported",
+  at,
+  participant,
+  report: { page: "a page", number: ++number, deed },
+});
+const says = (participant: number, question: string, choice: string): RoomEvent =>
+  does(participant, { kind: "chose", lesson: "", question, choice });
+const checks = (participant: number, exercise: string): RoomEvent =>
+  does(participant, { kind: "checked", exercise, points: 1, of: 1, failing: null, idea: null, text: "" });
+
+const csvAfter = (...events: readonly RoomEvent[]): string =>
+  resultsCsv(events.reduce(applyEvent, emptyRoom));
+const answersIn = (csv: string): readonly unknown[] =>
+  Papa.parse<Record<string, string>>(csv.slice(1).trimEnd(), { header: true })
+    .data.filter(({ question }) => question !== "")
+    .map(({ participant, question, answer }) => [participant, question, answer]);
+
+test("the results CSV has one row per answer to a custom question, regardless of exercises", () => {
+  const csv = csvAfter(
+    joins(1, "Asha"),
+    joins(2, "Ben"),
+    checks(1, "ballots"),
+    checks(1, "quorum"),
+    asks("Which database?", ["PostgreSQL", "MySQL"]),
+    says(1, "1", "MySQL"),
+    says(1, "1", "PostgreSQL"),
+    says(2, "1", "MySQL"),
+    asks("How clear was that?", ["1", "2", "3"]),
+    says(1, "2", "3"),
+    asks("How clear was that?", ["1", "2", "3"]),
+    says(1, "3", "2"),
+    asks("What was hard?"),
+    says(2, "4", "ballots, and “nacks”"),
+  );
+  expect(answersIn(csv)).toEqual([
+    ["Asha", "Which database?", "PostgreSQL"],
+    ["Ben", "Which database?", "MySQL"],
+    ["Asha", "How clear was that?", "3"],
+    ["Asha", "How clear was that? (2)", "2"],
+    ["Ben", "What was hard?", "ballots, and “nacks”"],
+  ]);
+});
+
+test("the results CSV escapes formulas in answers", () => {
+  const csv = csvAfter(joins(1, "Asha"), asks("Why?"), says(1, "1", "ballots;=1+1"));
+  expect(answersIn(csv)).toEqual([["Asha", "Why?", "ballots;'=1+1"]]);
+});
+
+test("the results CSV lists anonymous answers without names, and not in participant order", () => {
+  const csv = csvAfter(
+    joins(1, "Asha"),
+    joins(2, "Ben"),
+    asks("Clear?", null, true),
+    says(1, "1", "yes"),
+    says(2, "1", "no"),
+  );
+  expect(answersIn(csv).map(String)).toEqual([",Clear?,no", ",Clear?,yes"]);
+});

@@ -1,10 +1,8 @@
 // Supported
 export {
-  type AgainstOptions,
   type Cell,
   type CurvesOptions,
   type Figure,
-  figureOf,
   type Flight,
   type FlightEnd,
   type HistoryFault,
@@ -41,11 +39,6 @@ export {
   spanChart,
   type SpanMark,
   type SpansOptions,
-  type SpreadOptions,
-  sweepBars,
-  sweepDistribution,
-  sweepLines,
-  sweepTable,
   table,
   type TableFigure,
   type TimelineFigure,
@@ -56,6 +49,15 @@ export {
   type VoteSheetOptions,
   type Words,
 } from "../figures/index.ts";
+export {
+  type AgainstOptions,
+  figureOf,
+  type SpreadOptions,
+  sweepBars,
+  sweepDistribution,
+  sweepLines,
+  sweepTable,
+} from "../experiments/charts/index.ts";
 
 // Used by the course
 export {

@@ -1,5 +1,12 @@
 // Supported
-export { player, type PlayerOptions, type PlayerView } from "../figures/player/index.ts";
-export type { KeyMoment, Moment, OtherStep, Turn } from "../course/scenarios/index.ts";
+export {
+  player,
+  type PlayerOptions,
+  type PlayerView,
+  type KeyMoment,
+  type Moment,
+  type OtherStep,
+  type Turn,
+} from "../figures/player/index.ts";
 
 export * from "./compat/player.ts";

@@ -7,6 +7,7 @@ export {
   type ExplorerMessage,
   type ExplorerState,
   type ExplorerEvent,
+  explorerPlayback,
 } from "./explorer.ts";
 export type {
   Figure,
@@ -55,7 +56,13 @@ export {
   installedText,
 } from "./mime.ts";
 export { type ClusterRecord, clusterTimeline } from "./plotly/cluster-timeline.ts";
-export { type CurvesOptions, type TimesToDecide, timeToDecide } from "./plotly/decision-curves.ts";
+export {
+  type CurvesOptions,
+  type TimesToDecide,
+  timeToDecide,
+  undecidedSuffix,
+  readableTicks,
+} from "./plotly/decision-curves.ts";
 export { commonMembers } from "./plotly/common-members.ts";
 export { type MessageChartOptions, messagesByKind } from "./plotly/messages-by-kind.ts";
 export { type AlarmTimelineOptions, alarmTimeline, latencyHistogram } from "./plotly/monitoring.ts";
@@ -63,15 +70,19 @@ export { type Scores, scoresChart, scoresTable } from "./plotly/scores.ts";
 export { type Span, type SpanMark, type SpansOptions, spanChart } from "./plotly/spans.ts";
 export { findHost, show, type ShowOptions, type Host } from "./show.ts";
 export { spaceTime, type SpaceTimeOptions } from "./space-time/index.ts";
-export { type AgainstOptions, sweepLines, sweepBars } from "../experiments/charts/against.ts";
-export {
-  figureOf,
-  sweepTable,
-  type SpreadOptions,
-  sweepDistribution,
-} from "../experiments/charts/figure-of.ts";
 export { table, summary } from "./table.ts";
-export { shortened, defaultLabels, type Words } from "./words.ts";
+export {
+  shortened,
+  defaultLabels,
+  type Words,
+  kindOf,
+  percentile,
+  isBallot,
+  nameIn,
+  valueIn,
+  formatValue,
+  labelsFromPhrases,
+} from "./words.ts";
 export type {
   Playback,
   Situation,
@@ -84,6 +95,9 @@ export type {
   BrokenRule,
   Debug,
   Strike,
+  Refusal,
+  DrawnFact,
+  NodePicture,
 } from "./playback/data.ts";
 export { diagramMime, type Diagram, tipStyle } from "./diagram.ts";
 export { describeChanges, describeResult } from "./space-time/changes.ts";
@@ -102,9 +116,23 @@ export {
   isSameTree,
   type Tree,
 } from "./playback/trees.ts";
-export { element } from "./space-time/svg.ts";
-export { playbackHtml } from "./playback/html.ts";
+export { element, wrapText } from "./space-time/svg.ts";
+export { playbackHtml, playbackText } from "./playback/html.ts";
 export type { HistoryFault } from "./history/view.ts";
-export { type Listing, type Method, sheetAt, type StoredSheets } from "./playback/listing.ts";
-export { changesIn } from "./playback/changes.ts";
+export {
+  type Listing,
+  type Method,
+  sheetAt,
+  type StoredSheets,
+  type CodeLine,
+  type Handling,
+} from "./playback/listing.ts";
+export { changesIn, describeChange, formatCard } from "./playback/changes.ts";
 export { voteSheet, type VoteSheetOptions } from "./sheet/index.ts";
+export { withPicture, ifItFits, pictureIn, faceOf } from "./playback/pictures.ts";
+export { imageHtml } from "./still/image.ts";
+export { stillStageHtml, stillStageRoom } from "./still/stage.ts";
+export { neutralInk, styleIndices, lineStyle, translucent, seriesStyle } from "./palette.ts";
+export { chart, withNote, panels } from "./plotly/chart.ts";
+export { valuesIn } from "./playback/values.ts";
+export { fieldsOf, isNarratedStart, cardOf, type NodeSnapshot } from "./playback/cards.ts";

@@ -105,7 +105,7 @@ export const dataScript = (data: object): string =>
 
 /** One of the lab's bundles, as a script for the output of a cell. It is omitted in a browser, where the lab has the same code. */
 export function embeddedScript(name: "player" | "levels" | "knob"): string {
-  const text = installedText("paxoslab/package.json", `../dist/programs/lab/${name}/${name}.js`);
+  const text = installedText("paxoslab/package.json", `../dist/lab/${name}/${name}.js`);
   return text === null ? "" : `<script data-player>${text.replaceAll("</script", "<\\/script")}</script>`;
 }
 

@@ -84,12 +84,12 @@ function chunksOf(chunk: Chunk, manifest: Manifest): readonly Chunk[] {
 }
 
 const distFolder = join(packageRoot, "dist");
-const cellGlobals = join(distFolder, "notebook", "kernel", "language", "cell-globals.d.ts");
+const cellGlobals = join(distFolder, "kernel", "language", "cell-globals.d.ts");
 
 /** The globals that cells have in addition to those of JavaScript and of a web worker. */
 const cellGlobalNames = ["display", "progress", "prompt", "confirm", "clearOutput", "html", "md", "svg"];
 
-const cellDeclarations = `import * as cells from "/course/notebook/kernel/language/cell-globals";
+const cellDeclarations = `import * as cells from "/course/kernel/language/cell-globals";
 declare global {
 ${cellGlobalNames.map((name) => `  const ${name}: typeof cells.${name};`).join("\n")}
 }`;

@@ -1,8 +1,8 @@
 import { InvalidArgumentError, Option, type Command } from "commander";
 import { faultKinds, defaultFaults, type FaultKind, readKinds, systemNames } from "../names.ts";
-import { parseCount, parsePositive } from "../../platform/command/arguments.ts";
+import { parseCount, parsePositive } from "../../platform/command/index.ts";
 import type { ClusterFlags } from "./cluster/config.ts";
-import { clusterExitCode } from "../../platform/command/exit-codes.ts";
+import { clusterExitCode } from "./exit-codes.ts";
 
 /** Declares `paxoslab cluster`, which runs protocols as real processes. */
 export function addClusterCommand(program: Command): void {

@@ -2,12 +2,8 @@
 import { tell, type TraceEvent } from "../../engine/sim/index.ts";
 import { compareBallots, formatBallot, nodes, type NodeId, type Time } from "../../protocols/core/index.ts";
 import { singleDecreePhrases as phrases } from "../../protocols/single-decree/index.ts";
-import type { Playback } from "../../figures/playback/data.ts";
-import { withPicture } from "../../figures/playback/pictures.ts";
-import { initialCard, stepsOf } from "../../figures/player/steps.ts";
-import { staged } from "../../figures/player/staging.ts";
-import { Store } from "../../figures/player/store.ts";
-import { describeDeviation } from "../../figures/player/turns.ts";
+import { type Playback, withPicture } from "../../figures/index.ts";
+import { initialCard, stepsOf, staged, Store, describeDeviation } from "../../figures/player/index.ts";
 import { isRequest, refuses, type Paxos } from "./answers.ts";
 import { plans, type SavedGame } from "./moves.ts";
 import { replay } from "./saved.ts";

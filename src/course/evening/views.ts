@@ -1,6 +1,6 @@
 /** The views of a game. Browsers receive nothing else, so this module alone decides what is hidden from whom. */
 import { formatBallot, type NodeId } from "../../protocols/core/index.ts";
-import type { Ending, Fact } from "../../figures/playback/data.ts";
+import type { Ending, Fact } from "../../figures/index.ts";
 import { formatList } from "../../text/index.ts";
 import type { InboxItem, Game, Phase } from "./evening.ts";
 import { beliefs, type Answer, type GameKind, type SavedGame } from "./moves.ts";

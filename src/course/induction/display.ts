@@ -1,6 +1,6 @@
 import { escapeXml } from "../../text/index.ts";
 import { tableText } from "../../figures/index.ts";
-import { verdictHtml } from "../../tools/verify/display.ts";
+import { verdictHtml } from "../../tools/verify/index.ts";
 import type { BallotTable, Explanation, TableCell } from "./explain.ts";
 import type { Judgement } from "./judge.ts";
 

@@ -1,6 +1,6 @@
 import { excessText, stepLimits } from "../../engine/check/index.ts";
 import { createRandom } from "../../protocols/core/index.ts";
-import { TimeLimitError } from "../../tools/verify/time-limit.ts";
+import { TimeLimitError } from "../../tools/verify/index.ts";
 import { InvalidClause, predicateOf, type Clause, type Predicate } from "./clause.ts";
 import { memoise } from "./memoise.ts";
 import { reachableStates, type Reached } from "./reachable.ts";

@@ -1,5 +1,5 @@
 import { stepLimits } from "../../engine/check/index.ts";
-import { withTimeLimit } from "../../tools/verify/time-limit.ts";
+import { withTimeLimit } from "../../tools/verify/index.ts";
 
 /** Setting a time limit costs far more than calling a clause, so this many states share one. */
 const statesPerLimit = 5_000;

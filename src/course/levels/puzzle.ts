@@ -8,9 +8,8 @@ import type {
   SheetBallot,
   StateMachine,
 } from "../../protocols/core/index.ts";
-import { kindOf } from "../../figures/words.ts";
-import { choicesIn, deliver } from "../../tools/board/choices.ts";
-import { runOf, take } from "../../tools/board/run.ts";
+import { kindOf } from "../../figures/index.ts";
+import { choicesIn, deliver, runOf, take } from "../../tools/board/index.ts";
 
 /** A faulty protocol, in which the learner has to bring about a violation. */
 export interface Puzzle {

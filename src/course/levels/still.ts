@@ -1,15 +1,15 @@
 import { escapeXml } from "../../text/index.ts";
-import { embeddedScript, withDisplay } from "../../figures/index.ts";
+import {
+  embeddedScript,
+  withDisplay,
+  imageHtml,
+  stillStageHtml,
+  stillStageRoom,
+} from "../../figures/index.ts";
 import { describeSheet, drawSheet } from "../../figures/sheet/index.ts";
-import { imageHtml } from "../../figures/still/image.ts";
-import { stillStageHtml, stillStageRoom } from "../../figures/still/stage.ts";
-import { choicesIn } from "../../tools/board/choices.ts";
-import { offersIn } from "../../tools/board/items.ts";
+import { choicesIn, offersIn, runOf, boardSheet, boardView, layOutBoard } from "../../tools/board/index.ts";
 import { levelNumbered } from "./catalogue.ts";
 import type { Puzzle } from "./puzzle.ts";
-import { runOf } from "../../tools/board/run.ts";
-import { boardSheet } from "../../tools/board/sheet.ts";
-import { boardView, layOutBoard } from "../../tools/board/view.ts";
 
 /** The lab's default address. */
 const labUrl = "http://127.0.0.1:8227/";

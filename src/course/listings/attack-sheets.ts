@@ -1,7 +1,7 @@
 /** The vote sheet after each step of a scripted run. */
 import type { Trace } from "../../engine/sim/index.ts";
 import { sameData, type SheetLens } from "../../protocols/core/index.ts";
-import type { StoredSheets } from "../../figures/playback/listing.ts";
+import type { StoredSheets } from "../../figures/index.ts";
 import {
   compareSheetBallots,
   historyOf,

@@ -4,12 +4,17 @@ import { originOf, problemIn, tell, type StepTaken } from "../../engine/sim/inde
 import { isFaultyState } from "../../protocols/byzantine/index.ts";
 import { sameData, type ProtocolTypes, type Script } from "../../protocols/core/index.ts";
 import { capitalise, formatList } from "../../text/index.ts";
-import type { Move, Playback } from "../../figures/playback/data.ts";
-import type { CodeLine, Handling, Listing } from "../../figures/playback/listing.ts";
-import { kindOf } from "../../figures/words.ts";
-import { counterexamplePlaybackOf } from "../../figures/player/player.ts";
-import { playIn } from "../../tools/verify/counterexample.ts";
-import { lensOf } from "../../tools/board/sheet.ts";
+import {
+  type Move,
+  type Playback,
+  type CodeLine,
+  type Handling,
+  type Listing,
+  kindOf,
+} from "../../figures/index.ts";
+import { counterexamplePlaybackOf } from "../../figures/player/index.ts";
+import { playIn } from "../../tools/verify/index.ts";
+import { lensOf } from "../../tools/board/index.ts";
 import { sheetsOf } from "./attack-sheets.ts";
 import type { ClassSource, ProcessClass } from "./class-source.ts";
 

@@ -5,7 +5,7 @@
  */
 import { parseExpressionAt, type AnyNode, type BlockStatement, type ClassExpression } from "acorn";
 import * as core from "../../protocols/core/index.ts";
-import type { CodeLine, Method } from "../../figures/playback/listing.ts";
+import type { CodeLine, Method } from "../../figures/index.ts";
 
 export type ProcessClass = new (around: never) => object;
 

@@ -16,7 +16,7 @@ import {
 } from "../../protocols/core/index.ts";
 import { agreement, learnedIsChosen, oneValueChosen } from "../../protocols/properties/index.ts";
 import { voteIn } from "../../protocols/single-decree/index.ts";
-import type { Stage } from "../../tools/verify/stages.ts";
+import type { Stage } from "../../tools/verify/index.ts";
 import type { ProcessClass } from "./class-source.ts";
 import { noRival } from "./no-rival.ts";
 import { afterVotes, asks, decides, modelOf, oddVotes } from "./paxos-checks.ts";

@@ -1,15 +1,23 @@
 /** Checks a lesson's listing, and attacks it without each of its lettered lines. */
 import type { ProtocolTypes, Script } from "../../protocols/core/index.ts";
 import { formatList } from "../../text/index.ts";
-import { withDisplay } from "../../figures/index.ts";
-import type { Playback, Strike } from "../../figures/playback/data.ts";
-import { playbackHtml, playbackText } from "../../figures/playback/html.ts";
-import type { CodeLine } from "../../figures/playback/listing.ts";
-import { ifItFits } from "../../figures/playback/pictures.ts";
-import type { PlayerView } from "../../figures/player/player.ts";
-import { verifyInStages, type Stage, type StagedResult } from "../../tools/verify/stages.ts";
-import { withModelTimeLimit } from "../../tools/verify/step-watchdog.ts";
-import { TimeLimitError } from "../../tools/verify/time-limit.ts";
+import {
+  withDisplay,
+  type Playback,
+  type Strike,
+  playbackHtml,
+  playbackText,
+  type CodeLine,
+  ifItFits,
+} from "../../figures/index.ts";
+import type { PlayerView } from "../../figures/player/index.ts";
+import {
+  verifyInStages,
+  type Stage,
+  type StagedResult,
+  withModelTimeLimit,
+  TimeLimitError,
+} from "../../tools/verify/index.ts";
 import { playbackOfAttack } from "./attack.ts";
 import { ClassSource, type ProcessClass } from "./class-source.ts";
 

@@ -13,7 +13,7 @@ import {
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import { singleDecreeSafety } from "../../protocols/single-decree/index.ts";
-import type { Stage } from "../../tools/verify/stages.ts";
+import type { Stage } from "../../tools/verify/index.ts";
 import type { ProcessClass } from "./class-source.ts";
 import { noRival } from "./no-rival.ts";
 import { paxosProtocol, type ListedPaxos } from "./paxos-protocol.ts";

@@ -13,7 +13,7 @@ import {
   type Protocol,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
-import type { Stage } from "../../tools/verify/stages.ts";
+import type { Stage } from "../../tools/verify/index.ts";
 import type { ProcessClass } from "./class-source.ts";
 import {
   certificatesAreSupported,

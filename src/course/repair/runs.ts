@@ -1,10 +1,8 @@
 /** Turns a counterexample, whose steps come in the order of a breadth-first search, into a run that a person can follow. */
 import { explore, namesOf, type Model, type Report } from "../../engine/check/index.ts";
 import type { ProtocolTypes, Script, ScriptAction } from "../../protocols/core/index.ts";
-import { deliver } from "../../tools/board/choices.ts";
-import { attempt, runOf, take, type BoardRun } from "../../tools/board/run.ts";
-import { isCopyOf, without } from "../../tools/board/taps.ts";
-import { actorOf } from "../../tools/verify/moves.ts";
+import { deliver, attempt, runOf, take, type BoardRun, isCopyOf, without } from "../../tools/board/index.ts";
+import { actorOf } from "../../tools/verify/index.ts";
 import type { Attack } from "./repair.ts";
 import type { Line, Rule } from "./rule.ts";
 

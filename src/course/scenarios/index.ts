@@ -329,8 +329,16 @@ export {
   type SeededOptions,
   type Story,
 } from "./scenario.ts";
-export type { KeyMoment, YourTurn, Moment, OtherStep, Turn } from "./scene.ts";
-export { steadyNetwork, crash, restart, separate, reconnect, fiveMilliseconds } from "./schedule.ts";
+export type { YourTurn } from "./scene.ts";
+export {
+  steadyNetwork,
+  crash,
+  restart,
+  separate,
+  reconnect,
+  fiveMilliseconds,
+  reliableNetwork,
+} from "./schedule.ts";
 export { naiveBatching } from "./throughput/naive-batching.ts";
 export {
   type ThroughputOptions,
@@ -366,3 +374,4 @@ export {
   pumps,
   committee,
 } from "./wards.ts";
+export { Cluster } from "./cluster.ts";

@@ -1,6 +1,6 @@
 /**
  * The limits on a user's `step`, and the sentences for a step that exceeds one. `check`, `verify`, `cluster run` and `grade`
- * all use these. Time and memory have to be watched from outside the step: see `programs/step-guard`.
+ * all use these. Time and memory have to be watched from outside the step: see `tools/step-guard`.
  */
 import {
   formatData,

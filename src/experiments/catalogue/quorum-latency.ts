@@ -1,7 +1,7 @@
 import { flexible, milliseconds, nodes, seconds, type Time } from "../../protocols/core/index.ts";
 import { randomisedBackoff, singleDecree, type SingleDecree } from "../../protocols/single-decree/index.ts";
 import { simulate, type Run } from "../../engine/sim/index.ts";
-import { reliableNetwork } from "../../course/scenarios/schedule.ts";
+import { reliableNetwork } from "../../course/scenarios/index.ts";
 import { experiment } from "../sweeps/experiment.ts";
 
 /**

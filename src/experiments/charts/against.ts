@@ -1,10 +1,15 @@
 import type { Data } from "plotly.js";
 import { formatCount } from "../../text/index.ts";
 import type { Against, Measures, Point, PowerLaw, Sweep, Value } from "../sweeps/index.ts";
-import type { PlotlyFigure } from "../../figures/figure.ts";
-import { neutralInk, styleIndices } from "../../figures/palette.ts";
-import { chart, withNote, panels } from "../../figures/plotly/chart.ts";
-import { wrapText } from "../../figures/space-time/svg.ts";
+import {
+  type PlotlyFigure,
+  neutralInk,
+  styleIndices,
+  chart,
+  withNote,
+  panels,
+  wrapText,
+} from "../../figures/index.ts";
 import {
   requireDrawable,
   estimateOf,

@@ -1,12 +1,19 @@
 import type { Data } from "plotly.js";
 import { groupedBy } from "../../protocols/core/index.ts";
 import type { Measures, Plot, Point, Spread, Sweep } from "../sweeps/index.ts";
-import type { Cell, PlotlyFigure, TableFigure } from "../../figures/figure.ts";
-import { lineStyle, translucent } from "../../figures/palette.ts";
-import { chart, panels } from "../../figures/plotly/chart.ts";
-import { undecidedSuffix, readableTicks } from "../../figures/plotly/decision-curves.ts";
-import { table } from "../../figures/table.ts";
-import { percentile } from "../../figures/words.ts";
+import {
+  type Cell,
+  type PlotlyFigure,
+  type TableFigure,
+  lineStyle,
+  translucent,
+  chart,
+  panels,
+  undecidedSuffix,
+  readableTicks,
+  table,
+  percentile,
+} from "../../figures/index.ts";
 import { formatCount } from "../../text/index.ts";
 import { sweepBars, sweepLines, type AgainstOptions } from "./against.ts";
 import { requireDrawable, formatParameter, varyingIn, withUnit, type ParameterLabels } from "./series.ts";

@@ -1,7 +1,7 @@
 import { groupedBy } from "../../protocols/core/index.ts";
 import type { Estimate, Grid, MeasureSummary, ParameterWords, Point, Sweep, Value } from "../sweeps/index.ts";
 import type { Data, ErrorBar } from "plotly.js";
-import { lineStyle, seriesStyle, translucent } from "../../figures/palette.ts";
+import { lineStyle, seriesStyle, translucent } from "../../figures/index.ts";
 
 /** One line, or the bars of one colour. */
 export interface Series {

@@ -1,6 +1,6 @@
 import { InvalidArgumentError, Option, type Command } from "commander";
-import { parseCount, parseJobs, parseShard } from "../../platform/command/arguments.ts";
-import { experimentExitCode } from "../../platform/command/exit-codes.ts";
+import { parseCount, parseJobs, parseShard } from "../../platform/command/index.ts";
+import { experimentExitCode } from "./exit-codes.ts";
 import type { OutputFlags } from "./experiment/output.ts";
 import type { PrecisionOption } from "./experiment/precise.ts";
 import type { ExperimentFlags } from "./experiment/run.ts";

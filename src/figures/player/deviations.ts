@@ -8,7 +8,7 @@ import {
   type Transition,
 } from "../../protocols/core/index.ts";
 import type { StepTaken } from "../../engine/sim/index.ts";
-import type { OtherStep, Turn } from "../../course/scenarios/scene.ts";
+import type { OtherStep, Turn } from "../scene/index.ts";
 import { matchesInput, transitionOf } from "./turns.ts";
 
 /** Wraps a protocol so that one node takes a different transition in one step. */

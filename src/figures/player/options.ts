@@ -1,6 +1,6 @@
 import type { Phrasebook, Protocol, ProtocolTypes, Time } from "../../protocols/core/index.ts";
 import type { Milestone } from "../space-time/view.ts";
-import type { KeyMoment, Turn } from "../../course/scenarios/scene.ts";
+import type { KeyMoment, Turn } from "../scene/index.ts";
 
 /** The options of `player`. With `you` and `ask`, the run becomes a game. */
 export interface PlayerOptions<V extends ProtocolTypes> {

@@ -6,7 +6,7 @@ import { playbackHtml, playbackText } from "../playback/html.ts";
 import { withPicture } from "../playback/pictures.ts";
 import { inFlightAfter } from "../stage/traffic.ts";
 import { nameIn } from "../words.ts";
-import type { Turn } from "../../course/scenarios/scene.ts";
+import type { Turn } from "../scene/index.ts";
 import { closingOf, type Answer } from "./grades.ts";
 import type { PlayerOptions } from "./options.ts";
 import { activeNodes, selectLanes, maxLanes, localPlayback, localView } from "./local-view.ts";

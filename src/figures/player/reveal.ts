@@ -11,7 +11,7 @@ import {
 import { capitalise, formatList } from "../../text/index.ts";
 import type { Reveal } from "../playback/data.ts";
 import { carriedValue, kindOf } from "../words.ts";
-import type { KeyMoment } from "../../course/scenarios/scene.ts";
+import type { KeyMoment } from "../scene/index.ts";
 import {
   choicesIn,
   eventsOf,

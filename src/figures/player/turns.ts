@@ -10,7 +10,7 @@ import {
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import { deedsOf, isLike, type Like, type StepTaken } from "../../engine/sim/index.ts";
-import type { OtherStep, Turn } from "../../course/scenarios/scene.ts";
+import type { OtherStep, Turn } from "../scene/index.ts";
 import { baseForm } from "./verbs.ts";
 import { capitalise } from "../../text/index.ts";
 

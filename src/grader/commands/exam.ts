@@ -2,7 +2,7 @@ import { InvalidArgumentError, type Command } from "commander";
 import type { QuestionName } from "../exam/index.ts";
 import { formatList } from "../../text/index.ts";
 import type { ExamFlags } from "./exam/run.ts";
-import { examExitCode } from "../../platform/command/exit-codes.ts";
+import { examExitCode } from "./exit-codes.ts";
 
 const maxPapers = 1_000;
 const maxSeedLength = 200;

@@ -1,8 +1,8 @@
-import { Option, type Command } from "commander";
+import { InvalidArgumentError, Option, type Command } from "commander";
+import { classSeedFromText } from "../class/seeds.ts";
 import { formats } from "../reports/formats.ts";
-import { parseJobs, parseSeed, parseShard, expandPatterns } from "../../platform/command/arguments.ts";
-import { badUsage } from "../../platform/command/errors.ts";
-import { forgetExitCode, gradeExitCode, semesterInitExitCode } from "../../platform/command/exit-codes.ts";
+import { parseJobs, parseShard, expandPatterns, badUsage } from "../../platform/command/index.ts";
+import { forgetExitCode, gradeExitCode, semesterInitExitCode } from "./exit-codes.ts";
 import type { GradeFlags } from "./grade/deliver.ts";
 import type { SemesterFlags } from "./grade/semester.ts";
 
@@ -162,3 +162,14 @@ Examples:
 Each folder or file is named after its student. The grader reads acceptor.ts, or the closest match, and the report says which
 file it read. After an interruption, run the same command with the same --out to resume. For a whole course, see paxoslab semester.
 `;
+
+/** Parses a seed, which is an integer or a string such as a CI secret. The seed derived from a string does not reveal it. */
+export function parseSeed(text: string): number {
+  const seed = Number(text);
+  if (/^-?\d+$/.test(text) && Number.isSafeInteger(seed)) return seed;
+  if (!/\p{L}/u.test(text) || !Number.isNaN(seed))
+    throw new InvalidArgumentError(
+      "Expected a whole number, for example 7, or a string that contains letters.",
+    );
+  return classSeedFromText(text);
+}

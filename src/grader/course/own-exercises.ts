@@ -1,7 +1,7 @@
 /** Loads a course's custom exercises. */
 import { existsSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { build, type BuildOptions, type Plugin } from "esbuild";
+import { bundleModule } from "../../judge/submission/bundle-module.ts";
 import { notFoundMessage, fileLimits, requireSize } from "../../platform/files/index.ts";
 import { addCourseExercise, loadExercise, misjudged, type PackedExercise } from "../../judge/core/index.ts";
 
@@ -38,31 +38,3 @@ async function pack(folder: string): Promise<PackedExercise> {
     throw new RangeError(`${file} cannot be read: ${line || (error as Error).message}`, { cause: error });
   }
 }
-
-/** Bundles a file with its imports into one JavaScript module for Node. */
-export async function bundleModule(
-  file: string,
-  options: Pick<BuildOptions, "logLevel" | "tsconfigRaw"> = {},
-): Promise<string> {
-  const { outputFiles } = await build({
-    ...options,
-    entryPoints: [file],
-    bundle: true,
-    write: false,
-    format: "esm",
-    platform: "node",
-    plugins: [externalCoursePlugin],
-  });
-  return outputFiles[0]!.text;
-}
-
-/** Leaves imports of this package external. Bundling them would duplicate its classes, which breaks `instanceof`. */
-const externalCoursePlugin: Plugin = {
-  name: "the package as it is",
-  setup(building) {
-    building.onResolve({ filter: /^paxoslab\// }, ({ path }) => ({
-      path: import.meta.resolve(path),
-      external: true,
-    }));
-  },
-};

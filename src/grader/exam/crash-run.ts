@@ -5,7 +5,7 @@ import {
   type Message,
   type SingleDecree,
 } from "../../protocols/single-decree/index.ts";
-import { Cluster } from "../../course/scenarios/cluster.ts";
+import { Cluster } from "../../course/scenarios/index.ts";
 import { quorums, type Choices } from "./kind.ts";
 import { ballotOf } from "./paxos-run.ts";
 

@@ -1,6 +1,6 @@
 import { itemAt, nodes, type NodeId } from "../../protocols/core/index.ts";
 import { commandsIn, multiPaxos, type MultiPaxos, type Value } from "../../protocols/multi-paxos/index.ts";
-import { Cluster } from "../../course/scenarios/cluster.ts";
+import { Cluster } from "../../course/scenarios/index.ts";
 import { idleService } from "./idle-service.ts";
 import { five, quorums } from "./kind.ts";
 

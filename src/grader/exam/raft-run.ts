@@ -1,6 +1,6 @@
 import { itemsFrom, type NodeId } from "../../protocols/core/index.ts";
 import { raft, type Raft } from "../../protocols/raft/index.ts";
-import { Cluster } from "../../course/scenarios/cluster.ts";
+import { Cluster } from "../../course/scenarios/index.ts";
 import { idleService } from "./idle-service.ts";
 import { count, five } from "./kind.ts";
 

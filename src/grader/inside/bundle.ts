@@ -11,10 +11,7 @@ const extension = extname(import.meta.url);
  * which would pull unrelated code into the sandbox. It therefore also emits the sandbox's modules as separate files under
  * `beside/` (see rolldown.config.ts).
  */
-const folder = new URL(
-  extension === ".ts" ? "." : "../../../beside/programs/grader/inside/",
-  import.meta.url,
-);
+const folder = new URL(extension === ".ts" ? "." : "../../beside/grader/inside/", import.meta.url);
 
 const pathOf = (relative: string): string => fileURLToPath(new URL(`${relative}${extension}`, folder));
 
@@ -36,12 +33,12 @@ export function exerciseScript(exercise: AnyExercise): Promise<string> {
 
 /** The statements that define the exercise's `port`. */
 function portSource({ slug, port: { file, exports }, hasPlainPort, isStaged }: AnyExercise): string {
-  const inJudge = (path: string): string => JSON.stringify(pathOf(`../../../course/judge/${path}`));
+  const inJudge = (path: string): string => JSON.stringify(pathOf(`../../judge/${path}`));
   if (isStaged)
     return `import { projectPort } from ${inJudge("exercises/project/port")};
       const port = projectPort(${JSON.stringify(slug)});`;
   if (hasPlainPort)
-    return `import { portOfFunctions } from ${inJudge("port")};
+    return `import { portOfFunctions } from ${inJudge("core/port")};
       const port = portOfFunctions(${JSON.stringify(file)}, ${JSON.stringify(exports)});`;
   return `import { port } from ${inJudge(`exercises/${slug}/port`)};`;
 }
@@ -80,7 +77,7 @@ function providedNamesPlugin(provides: Readonly<Record<string, readonly string[]
     setup(building) {
       building.onResolve({ filter: /^paxoslab\// }, ({ path }) => ({ path, namespace: "provided" }));
       building.onLoad({ filter: /.*/, namespace: "provided" }, ({ path }) => {
-        const file = pathOf(`../../../api/${path.slice("paxoslab/".length)}`);
+        const file = pathOf(`../../api/${path.slice("paxoslab/".length)}`);
         return {
           contents: `export { ${provides[path]?.join(", ") ?? ""} } from ${JSON.stringify(file)};`,
           resolveDir: "/",

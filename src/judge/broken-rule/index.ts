@@ -7,7 +7,7 @@
  */
 import type { Trace } from "../../engine/sim/index.ts";
 import type { NodeId } from "../../protocols/core/index.ts";
-import type { BrokenRule } from "../../figures/playback/data.ts";
+import type { BrokenRule } from "../../figures/index.ts";
 import { observersSheet, withBox, withColumn, type Sheet } from "../../figures/sheet/index.ts";
 import { rulesBrokenByAcceptors } from "./acceptor-rules.ts";
 import { rulesBrokenByLearners } from "./learning-rule.ts";

@@ -9,8 +9,8 @@ import {
 } from "../../protocols/core/index.ts";
 import { isRecord } from "../../text/index.ts";
 import { historyOf, maxBallots, type Deed, type History } from "../../figures/sheet/index.ts";
-import { isBallot, kindOf } from "../../figures/words.ts";
-import { quote } from "../../tools/projects/values.ts";
+import { isBallot, kindOf } from "../../figures/index.ts";
+import { quote } from "../../tools/projects/index.ts";
 import { oneLine } from "../core/sentences.ts";
 
 export type PaxosRule = `${"unique-ballot" | "promise" | "value-selection" | "accept" | "learning"} rule`;

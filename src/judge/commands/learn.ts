@@ -1,15 +1,16 @@
 import { enableCompileCache } from "node:module";
 import { basename, resolve } from "node:path";
 import type { Command } from "commander";
-import { checkExitCode } from "../../platform/command/exit-codes.ts";
+import { checkExitCode } from "./exit-codes.ts";
 import type { CheckFlags } from "./learn/check.ts";
+import type { LoadGraderReader } from "./learn/grader-reader.ts";
 import type { LearnFlags } from "./learn/run.ts";
 
 /** Sets the environment variable through which solutions and progress are located. */
 const useWork = (folder: string): string => (process.env["PAXOSLAB_WORK"] = resolve(folder));
 
 /** Declares `paxoslab learn`, which goes through the exercises in order and checks each on every save. */
-export function addLearnCommand(program: Command): void {
+export function addLearnCommand(program: Command, loadReader: LoadGraderReader): void {
   program
     .command("learn")
     .description("work through the exercises in the terminal, with a check on every save")
@@ -26,12 +27,12 @@ export function addLearnCommand(program: Command): void {
     )
     .action(async (slug: string | undefined, flags: LearnFlags) => {
       const { learn } = await import("./learn/run.ts");
-      process.exitCode = await learn(slug, flags);
+      process.exitCode = await learn(slug, flags, loadReader);
     });
 }
 
 /** Declares `paxoslab check`, which judges one solution once. */
-export function addCheckCommand(program: Command): void {
+export function addCheckCommand(program: Command, loadReader: LoadGraderReader): void {
   program
     .command("check")
     .description("check your solution to an exercise, and explain any failures")
@@ -56,7 +57,7 @@ export function addCheckCommand(program: Command): void {
       try {
         const { checkOnce } = await import("./learn/check.ts");
         const hasSeed = command.getOptionValueSource("seed") !== "default";
-        process.exitCode = await checkOnce(exerciseOrFile, flags, hasSeed, () => unused.pop());
+        process.exitCode = await checkOnce(exerciseOrFile, flags, loadReader, hasSeed, () => unused.pop());
       } finally {
         unused.pop()?.child.kill("SIGKILL");
       }

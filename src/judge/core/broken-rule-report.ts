@@ -1,8 +1,7 @@
 /** The broken rule of a failing run, with its vote sheet, as text and as HTML. */
 import { escapeXml } from "../../text/index.ts";
-import type { BrokenRule } from "../../figures/playback/data.ts";
+import { type BrokenRule, imageHtml } from "../../figures/index.ts";
 import { describeSheet, drawSheet, sheetText } from "../../figures/sheet/index.ts";
-import { imageHtml } from "../../figures/still/image.ts";
 
 export const stepsIn = (broken: BrokenRule | undefined): readonly number[] =>
   [broken?.earlierStep, broken?.step].filter((step) => step !== undefined);

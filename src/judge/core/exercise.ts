@@ -1,8 +1,7 @@
 import type { GenericSchema } from "valibot";
 import type { Random } from "../../protocols/core/index.ts";
 import type { Trace } from "../../engine/sim/index.ts";
-import type { Milestone } from "../../figures/space-time/view.ts";
-import type { BrokenRule, Playback } from "../../figures/playback/data.ts";
+import type { Milestone, BrokenRule, Playback } from "../../figures/index.ts";
 import type { TestCase } from "../../course/scenarios/learner-functions.ts";
 import type { Json } from "./plain-data.ts";
 import type { CallSources, Transcript } from "./transcript.ts";

@@ -1,6 +1,5 @@
-import { judgedStyle } from "../../figures/verdict-style.ts";
+import { judgedStyle, playbackHtml } from "../../figures/index.ts";
 import { escapeXml as escapeHtml } from "../../text/index.ts";
-import { playbackHtml } from "../../figures/playback/html.ts";
 import { brokenRuleHtml } from "./broken-rule-report.ts";
 import {
   behavesLikeText,

@@ -1,6 +1,7 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { catalogue, catalogued } from "../core/index.ts";
+import { readTextSync } from "../../platform/files/index.ts";
 import { packageRoot } from "./package-root.ts";
 import envPaths from "env-paths";
 
@@ -36,7 +37,7 @@ function belongsToCourse(exercises: string): boolean {
   if (existsSync(join(exercises, "handed-out.txt"))) return true;
   const manifest = join(dirname(exercises), "package.json");
   // Not parsed, because a syntax error in the learner's own package.json must not hide their exercises.
-  return existsSync(manifest) && /"name"\s*:\s*"paxoslab"/.test(readFileSync(manifest, "utf8"));
+  return existsSync(manifest) && /"name"\s*:\s*"paxoslab"/.test(readTextSync(manifest));
 }
 
 /** Where the learner's solution of an exercise is, or would be. @throws RangeError if there is no such exercise. */

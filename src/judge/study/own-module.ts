@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { catalogued, type FunctionVerdict, type OwnFunctions } from "../core/index.ts";
-import { bundleModule } from "../../grader/course/own-exercises.ts";
+import { bundleModule } from "../submission/bundle-module.ts";
 import { checkFile, type Checked, type CheckOptions } from "./check-exercise.ts";
 import {
   areFunctions,

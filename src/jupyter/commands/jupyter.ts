@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { jupyterExitCode } from "../../platform/command/exit-codes.ts";
+import { jupyterExitCode } from "./exit-codes.ts";
 import type { JupyterFlags } from "./jupyter/run.ts";
 
 /** Declares `paxoslab jupyter`, which opens the learner's copies of the lessons in JupyterLab. */

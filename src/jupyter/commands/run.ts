@@ -3,8 +3,8 @@ import { fileURLToPath } from "node:url";
 import { InvalidArgumentError, Option, type Command } from "commander";
 import { type Parameter, otherLanguages } from "../../kernel/ipynb/index.ts";
 import { runInstead } from "../../platform/runtime/index.ts";
-import { badUsage, requireCompleteInstallation } from "../../platform/command/errors.ts";
-import { runExitCode } from "../../platform/command/exit-codes.ts";
+import { badUsage, requireCompleteInstallation } from "../../platform/command/index.ts";
+import { runExitCode } from "./exit-codes.ts";
 import type { RunFlags } from "./run/targets.ts";
 
 /** `paxoslab run`: runs notebooks without a browser. */

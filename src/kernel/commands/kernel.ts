@@ -2,7 +2,7 @@ import { Command, Option } from "commander";
 import type { InstallOptions, InstallTarget } from "../client/index.ts";
 import { typesModes } from "../service/index.ts";
 import { version } from "../../platform/runtime/index.ts";
-import { CliError, report, requireCompleteInstallation, writtenPath } from "../../platform/command/errors.ts";
+import { CliError, report, requireCompleteInstallation, writtenPath } from "../../platform/command/index.ts";
 
 /** The options that choose the installation folder. */
 interface TargetOptions {

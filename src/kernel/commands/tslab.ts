@@ -6,7 +6,7 @@ import envPaths from "env-paths";
 import { makeFolder, writeAtomically } from "../../platform/files/index.ts";
 import { findKernelSpecs } from "../client/index.ts";
 import { download, NpmError, withRetries, type Staging } from "../../platform/runtime/index.ts";
-import { cannotBeWritten, CliError } from "../../platform/command/errors.ts";
+import { cannotBeWritten, CliError } from "../../platform/command/index.ts";
 
 /** The versions that the lessons are tested with. tslab itself accepts any zeromq 6. */
 const dependencies = { tslab: "1.0.22", zeromq: "6.8.0" };

@@ -26,10 +26,15 @@ export interface Script {
   readonly map: SourceMapChain;
 }
 
-/** The URL prefixes of the kernel's own code: the layers `notebook` and `text`, their chunks and the bundled libraries. */
-const ownCode = ["notebook/", "text/", "chunks/text.", "chunks/rolldown-runtime.", "libraries/"].map(
-  (path) => new URL(`../../${path}`, import.meta.url).href,
-);
+/** The URL prefixes of the kernel's own code: the parts `kernel`, `platform` and `text`, their chunks and the bundled libraries. */
+const ownCode = [
+  "kernel/",
+  "platform/",
+  "text/",
+  "chunks/text.",
+  "chunks/rolldown-runtime.",
+  "libraries/",
+].map((path) => new URL(`../../${path}`, import.meta.url).href);
 
 /**
  * V8's blackbox patterns, for the scripts that stepping skips: Node, the kernel, unnamed code and, with `isJustMyCode`,

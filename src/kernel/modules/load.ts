@@ -10,6 +10,7 @@ import type { FetchedModule } from "../remote/fetched.ts";
 import { pathOf, scripts } from "../worker/stack.ts";
 import { lazyRequire } from "./lazy-require.ts";
 import type { TypeExports } from "./type-exports.ts";
+import { isKernelCode, kernelFolders } from "./own-code.ts";
 
 export interface LoaderOptions {
   readonly configs: ProjectConfigs;
@@ -186,11 +187,10 @@ function withInlineSourceMap({ code, maps }: CompiledModule, url: string): strin
   return `${code}\n//# sourceMappingURL=data:application/json;base64,${base64}`;
 }
 
-/** The URL of the `notebook` layer, whether the kernel runs from source or from a build. */
-const kernelFolder = new URL("../", import.meta.url).href;
 const manifest = findPackageJSON(import.meta.url);
 /** The folder for built files in a clone of the repository. */
-const builtFolder = manifest === undefined ? kernelFolder : new URL("dist/", pathToFileURL(manifest)).href;
+const builtFolder =
+  manifest === undefined ? kernelFolders[0]! : new URL("dist/", pathToFileURL(manifest)).href;
 
 /** Whether a file belongs to the user. Only such files are resolved and loaded by TypeScript's rules. */
 export function isUserModule(url: string): boolean {
@@ -199,7 +199,7 @@ export function isUserModule(url: string): boolean {
 
 /** Whether a file may change while the kernel runs. */
 export function isEditable(url: string): boolean {
-  return url.startsWith("file:") && !url.includes("/node_modules/") && !url.startsWith(kernelFolder);
+  return url.startsWith("file:") && !url.includes("/node_modules/") && !isKernelCode(url);
 }
 
 /**

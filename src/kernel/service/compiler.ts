@@ -32,7 +32,6 @@ export function findCompiler(): string {
 export const joinedDeclarations = join(
   dirname(findPackageJSON(import.meta.url) ?? ""),
   "dist",
-  "notebook",
   "kernel",
   "declarations",
 );

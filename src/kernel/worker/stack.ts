@@ -13,6 +13,7 @@ import {
   type MapJson,
   type Position,
 } from "./protocol.ts";
+import { kernelFolders } from "../modules/own-code.ts";
 
 /** A cell or a module that was compiled, kept for later stack traces. */
 export interface KnownScript {
@@ -112,13 +113,9 @@ function headline(error: Error): string {
   }
 }
 
-// Go through a variable, so that the browser bundler does not mistake the URL below for an asset reference.
-const here = import.meta.url;
-const kernelFolder = new URL("../../", here).href;
-
 function isKernelFrame(frame: string): boolean {
   return (
-    frame.includes(kernelFolder) ||
+    kernelFolders.some((folder) => frame.includes(folder)) ||
     /\((?:node:internal\/|node:inspector)|at (?:async )?node:internal\//.test(frame)
   );
 }

@@ -8,6 +8,7 @@ import { promiseHooks } from "node:v8";
 import { currentScope, type CellScope, type Cleanup } from "./current-cell.ts";
 import { reportError } from "./kernel-link.ts";
 import type { Outcome } from "./protocol.ts";
+import { isKernelCode } from "../modules/own-code.ts";
 
 // Simpler than the overloaded types of Node's functions.
 type Callback = (...args: readonly unknown[]) => unknown;
@@ -138,11 +139,8 @@ function isUserScript(scriptName: string): boolean {
 }
 
 function isLibrary(scriptName: string): boolean {
-  return scriptName.includes("/node_modules/") || scriptName.startsWith(kernelFolder);
+  return scriptName.includes("/node_modules/") || isKernelCode(scriptName);
 }
-
-/** The whole `notebook` layer counts as the kernel, since the kernel also uses `notebook/files`. */
-const kernelFolder = new URL("../", import.meta.url).href;
 
 /** Runs and removes the cleanups, last first. If one is interrupted, the rest stay in the list. */
 export async function cleanUp(cleanups: Cleanup[]): Promise<Outcome> {

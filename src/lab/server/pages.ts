@@ -8,7 +8,7 @@ import { packageRoot } from "../../judge/study/package-root.ts";
 import { licenceFiles } from "../host/licence-files.ts";
 import { HttpError, LabStartError } from "./http.ts";
 
-export const pageFolder = join(packageRoot, "dist", "programs", "lab", "page");
+export const pageFolder = join(packageRoot, "dist", "lab", "page");
 
 const mimeTypes: Readonly<Record<string, string>> = {
   ".html": "text/html; charset=utf-8",

@@ -2,7 +2,6 @@ import { existsSync } from "node:fs";
 import { glob } from "node:fs/promises";
 import { dirname, isAbsolute, join, relative } from "node:path";
 import { InvalidArgumentError } from "commander";
-import { classSeedFromText } from "../../grader/class/seeds.ts";
 
 /** Parses an option's value as a non-negative integer. */
 export function parseCount(text: string): number {
@@ -76,17 +75,6 @@ async function matchesOf(pattern: string): Promise<readonly string[]> {
   for await (const path of glob(relative(cwd, pattern), { cwd }))
     matches.push(isAbsolute(path) ? path : join(cwd, path));
   return matches.length === 0 ? [pattern] : matches.sort();
-}
-
-/** Parses a seed, which is an integer or a string such as a CI secret. The seed derived from a string does not reveal it. */
-export function parseSeed(text: string): number {
-  const seed = Number(text);
-  if (/^-?\d+$/.test(text) && Number.isSafeInteger(seed)) return seed;
-  if (!/\p{L}/u.test(text) || !Number.isNaN(seed))
-    throw new InvalidArgumentError(
-      "Expected a whole number, for example 7, or a string that contains letters.",
-    );
-  return classSeedFromText(text);
 }
 
 /** Parses a positive number, such as a number of seconds. */

@@ -2,7 +2,7 @@
 import { namesOf, type Model } from "../../engine/check/index.ts";
 import { phrasebook, sameData, type ProtocolTypes, type Script } from "../../protocols/core/index.ts";
 import { formatList } from "../../text/index.ts";
-import { nameIn } from "../../figures/words.ts";
+import { nameIn } from "../../figures/index.ts";
 import { actorOf, stagePhrases, narrate, type Step } from "../verify/moves.ts";
 import { refusalIn } from "./playback.ts";
 import { runOf, take, type BoardRun } from "./run.ts";

@@ -2,14 +2,12 @@ export { Adviser, type Advice } from "./advice.ts";
 export { captionOf, replayCorrectly, type Replay } from "./captions.ts";
 export { choicesIn, deliver, possibleMoves, type Choices } from "./choices.ts";
 export { itemOf, offersIn, undeliverableIn, type BoardItem } from "./items.ts";
-export { levelNumbered, levels, type Level } from "../../course/levels/catalogue.ts";
-export type { Puzzle } from "../../course/levels/puzzle.ts";
 export { metersOf } from "./meters.ts";
 export { historyOf } from "./history.ts";
 export { withHintsFrom } from "../verify/script-playback.ts";
 export { boardPlayback } from "./playback.ts";
 export { narrate } from "../verify/moves.ts";
-export { runOf, take, type BoardRun } from "./run.ts";
+export { runOf, take, type BoardRun, attempt } from "./run.ts";
 export {
   ballotsIn,
   boardSheet,
@@ -18,6 +16,5 @@ export {
   type SheetSetting,
   type SheetTarget,
 } from "./sheet.ts";
-export { level } from "../../course/levels/still.ts";
-export { firstTaps, tapsIn, withTap } from "./taps.ts";
+export { firstTaps, tapsIn, withTap, isCopyOf, without } from "./taps.ts";
 export { boardView, disksIn, layOutBoard, withPointer, type BoardView, type Pointer } from "./view.ts";

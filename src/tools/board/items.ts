@@ -8,9 +8,9 @@ import {
   type Script,
   type ScriptAction,
 } from "../../protocols/core/index.ts";
-import { faceOnMessage, type Item } from "../../figures/stage/frame.ts";
-import { kindOf, nameIn } from "../../figures/words.ts";
-import { Store } from "../../figures/player/store.ts";
+import { faceOnMessage, type Item } from "../../figures/stage/index.ts";
+import { kindOf, nameIn } from "../../figures/index.ts";
+import { Store } from "../../figures/player/index.ts";
 import type { Choices } from "./choices.ts";
 import { stagePhrases } from "../verify/moves.ts";
 import { lanesOf, valuesAskedFor } from "./playback.ts";

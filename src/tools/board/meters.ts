@@ -1,7 +1,6 @@
 import { namesOf } from "../../engine/check/index.ts";
 import type { Meter, ProtocolTypes } from "../../protocols/core/index.ts";
-import { ifItFits, pictureIn } from "../../figures/playback/pictures.ts";
-import { nameIn, valueIn } from "../../figures/words.ts";
+import { ifItFits, pictureIn, nameIn, valueIn } from "../../figures/index.ts";
 import { stagePhrases } from "../verify/moves.ts";
 import { competingValues } from "./playback.ts";
 import type { BoardRun } from "./run.ts";

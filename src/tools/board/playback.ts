@@ -1,11 +1,14 @@
 import { namesOf } from "../../engine/check/index.ts";
 import type { NodeId, ProtocolTypes } from "../../protocols/core/index.ts";
-import type { Playback, Refusal, Situation } from "../../figures/playback/data.ts";
-import { faceOf } from "../../figures/playback/pictures.ts";
-import { valuesIn } from "../../figures/playback/values.ts";
-import { nameIn } from "../../figures/words.ts";
-import { refusalOf } from "../../figures/player/refusals.ts";
-import { Store } from "../../figures/player/store.ts";
+import {
+  type Playback,
+  type Refusal,
+  type Situation,
+  faceOf,
+  valuesIn,
+  nameIn,
+} from "../../figures/index.ts";
+import { refusalOf, Store } from "../../figures/player/index.ts";
 import { actorOf, stagePhrases, moveOf } from "../verify/moves.ts";
 import type { BoardRun } from "./run.ts";
 

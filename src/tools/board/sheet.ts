@@ -9,7 +9,7 @@ import {
   type SheetBallot,
   type SheetLens,
 } from "../../protocols/core/index.ts";
-import { pictureIn } from "../../figures/playback/pictures.ts";
+import { pictureIn, formatValue } from "../../figures/index.ts";
 import {
   compareSheetBallots,
   historyOf,
@@ -21,7 +21,6 @@ import {
   type LoggedEvent,
   type Sheet,
 } from "../../figures/sheet/index.ts";
-import { formatValue } from "../../figures/words.ts";
 import { stagePhrases, type Step } from "../verify/moves.ts";
 import type { BoardItem } from "./items.ts";
 import { valuesAskedFor } from "./playback.ts";

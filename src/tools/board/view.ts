@@ -1,8 +1,11 @@
 /** What the stage shows of a game in progress. */
 import type { ProtocolTypes, Script } from "../../protocols/core/index.ts";
-import type { DrawnFact, Move, NodePicture, Playback } from "../../figures/playback/data.ts";
-import { fateIn, isBlank, rowsAt, type Frame } from "../../figures/stage/frame.ts";
+import type { DrawnFact, Move, NodePicture, Playback } from "../../figures/index.ts";
 import {
+  fateIn,
+  isBlank,
+  rowsAt,
+  type Frame,
   hasFewColumns,
   isNarrowRoom,
   layOutStage,
@@ -10,7 +13,7 @@ import {
   planRows,
   type Room,
   type StageLayout,
-} from "../../figures/stage/layout.ts";
+} from "../../figures/stage/index.ts";
 import { itemOf, type BoardItem } from "./items.ts";
 import { boardPlayback } from "./playback.ts";
 import type { BoardRun } from "./run.ts";

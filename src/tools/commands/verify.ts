@@ -1,6 +1,6 @@
 import { Option, type Command } from "commander";
-import { parseAmount, parseCount, parsePositive } from "../../platform/command/arguments.ts";
-import { verifyExitCode } from "../../platform/command/exit-codes.ts";
+import { parseAmount, parseCount, parsePositive } from "../../platform/command/index.ts";
+import { verifyExitCode } from "./exit-codes.ts";
 import type { VerifyFlags } from "./verify/run.ts";
 
 /** Declares `paxoslab verify`, the model checker. */

@@ -18,3 +18,4 @@ export { readSchedule, replay, systemsOf, type Failure } from "./replay.ts";
 export { kvServer, paxosServer, replicatedStore };
 
 export const projects: readonly Project[] = [kvServer, paxosServer, replicatedStore];
+export { quote } from "./values.ts";

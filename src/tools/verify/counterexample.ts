@@ -25,7 +25,7 @@ import {
   type StepSeen,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
-import type { Milestone } from "../../figures/space-time/view.ts";
+import type { Milestone } from "../../figures/index.ts";
 import { judgesCalls, type JudgedCalls } from "../../protocols/properties/index.ts";
 import {
   play,

@@ -2,9 +2,7 @@
 import { ModelFault, StepFault, type Model, unlessInterrupted } from "../../engine/check/index.ts";
 import type { Phrasebook, ProtocolTypes } from "../../protocols/core/index.ts";
 import type { JudgedCalls } from "../../protocols/properties/index.ts";
-import { historyTimeline, spaceTimeHtml } from "../../figures/index.ts";
-import type { Playback } from "../../figures/playback/data.ts";
-import { verdictStyle } from "../../figures/verdict-style.ts";
+import { historyTimeline, spaceTimeHtml, type Playback, verdictStyle } from "../../figures/index.ts";
 import { escapeXml } from "../../text/index.ts";
 import type { Counterexample } from "./counterexample.ts";
 import { followUpSeconds, stopCondition } from "./deadline.ts";

@@ -6,10 +6,8 @@ import {
   type Time,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
-import type { Milestone } from "../../figures/space-time/view.ts";
-import { playbackHtml } from "../../figures/playback/html.ts";
-import type { BrokenRule, Playback } from "../../figures/playback/data.ts";
-import { counterexamplePlaybackOf } from "../../figures/player/player.ts";
+import { type Milestone, playbackHtml, type BrokenRule, type Playback } from "../../figures/index.ts";
+import { counterexamplePlaybackOf } from "../../figures/player/index.ts";
 import type { Trace } from "../../engine/sim/index.ts";
 
 /** The cycle of a liveness counterexample, with the times at which it begins and ends in the diagram. */

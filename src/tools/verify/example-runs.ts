@@ -1,4 +1,3 @@
-import { runsStyle } from "../../figures/verdict-style.ts";
 import {
   apply,
   initialOutcome,
@@ -22,7 +21,7 @@ import {
   type StepSeen,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
-import { shortened, withDisplay } from "../../figures/index.ts";
+import { shortened, withDisplay, runsStyle } from "../../figures/index.ts";
 import { escapeXml, formatCount } from "../../text/index.ts";
 import { explainingFaults } from "./faulty-run.ts";
 import { sentenceFor } from "./story.ts";

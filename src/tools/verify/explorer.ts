@@ -24,12 +24,13 @@ import {
   type ExplorerMessage,
   type NodeCondition,
   type Playback,
+  explorerPlayback,
+  displayOf,
+  playbackHtml,
+  playbackText,
 } from "../../figures/index.ts";
-import { explorerPlayback } from "../../figures/explorer.ts";
-import { displayOf } from "../../figures/mime.ts";
-import { playbackHtml, playbackText } from "../../figures/playback/html.ts";
 import { stagePhrases, moveOf, type Step } from "./moves.ts";
-import { Store } from "../../figures/player/store.ts";
+import { Store } from "../../figures/player/index.ts";
 import { scriptPlayback, withHintsFrom, type ScriptPlayback } from "./script-playback.ts";
 import { phrasesOf, sentenceFor } from "./story.ts";
 

@@ -16,8 +16,7 @@ import {
   type ProtocolTypes,
   type Transition,
 } from "../../protocols/core/index.ts";
-import { fieldsOf, isNarratedStart } from "../../figures/playback/cards.ts";
-import { ifItFits } from "../../figures/playback/pictures.ts";
+import { fieldsOf, isNarratedStart, ifItFits } from "../../figures/index.ts";
 import { phrasesOf } from "./story.ts";
 
 /** The model's phrases, with hints for the data that they do not describe. */

@@ -127,3 +127,7 @@ export { shorteningSeconds, stopCondition } from "./deadline.ts";
 export { tellWithAnomalies } from "./failing-story.ts";
 export { StormActivity } from "./storm-activity.ts";
 export { verifyInStages, type Stage, type StagedResult } from "./stages.ts";
+export { verdictHtml } from "./display.ts";
+export { TimeLimitError, withTimeLimit } from "./time-limit.ts";
+export { withModelTimeLimit } from "./step-watchdog.ts";
+export { actorOf } from "./moves.ts";

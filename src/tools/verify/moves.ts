@@ -7,11 +7,8 @@ import {
   type ProtocolTypes,
   type ScriptAction,
 } from "../../protocols/core/index.ts";
-import type { Move } from "../../figures/playback/data.ts";
-import { withPicture } from "../../figures/playback/pictures.ts";
-import { defaultLabels, labelsFromPhrases } from "../../figures/words.ts";
-import { requestMark } from "../../figures/player/request-mark.ts";
-import type { Store } from "../../figures/player/store.ts";
+import { type Move, withPicture, defaultLabels, labelsFromPhrases } from "../../figures/index.ts";
+import { requestMark, type Store } from "../../figures/player/index.ts";
 import { phrasesOf, sentenceFor } from "./story.ts";
 
 export interface Step<V extends ProtocolTypes> {

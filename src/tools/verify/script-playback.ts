@@ -8,9 +8,8 @@ import {
   type ProtocolTypes,
   type Script,
 } from "../../protocols/core/index.ts";
-import type { Move, Playback } from "../../figures/playback/data.ts";
-import { counterexamplePlaybackOf } from "../../figures/player/player.ts";
-import type { Store } from "../../figures/player/store.ts";
+import type { Move, Playback } from "../../figures/index.ts";
+import { counterexamplePlaybackOf, type Store } from "../../figures/player/index.ts";
 import { playIn } from "./counterexample.ts";
 import { phrasesForRun } from "./field-hints.ts";
 

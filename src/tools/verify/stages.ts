@@ -2,8 +2,7 @@
 import type { Model } from "../../engine/check/index.ts";
 import { SettingError, type ProtocolTypes, type Script } from "../../protocols/core/index.ts";
 import { escapeXml, formatCount } from "../../text/index.ts";
-import { withDisplay } from "../../figures/index.ts";
-import type { Playback } from "../../figures/playback/data.ts";
+import { withDisplay, type Playback } from "../../figures/index.ts";
 import { NotebookProgress, resultHtml, verdictHtml } from "./display.ts";
 import { evidenceLines, headline, resultText, statesOf, type VerificationResult } from "./result.ts";
 import { verify, walk } from "./verify.ts";

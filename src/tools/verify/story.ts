@@ -16,8 +16,7 @@ import {
   type StepTaken,
   type Trace,
 } from "../../engine/sim/index.ts";
-import { cardOf, type NodeSnapshot } from "../../figures/playback/cards.ts";
-import { describeChange, formatCard } from "../../figures/playback/changes.ts";
+import { cardOf, type NodeSnapshot, describeChange, formatCard } from "../../figures/index.ts";
 import { storyLines, type Lap } from "./drawn-run.ts";
 
 /** The phrasebook of a model, falling back to that of its protocol. */

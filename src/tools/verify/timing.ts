@@ -28,7 +28,7 @@ import {
   type SystemState,
 } from "../../protocols/core/index.ts";
 import { play, type StepTaken } from "../../engine/sim/index.ts";
-import { isPossible } from "../../figures/player/point-of-no-return.ts";
+import { isPossible } from "../../figures/player/index.ts";
 import { followUpSeconds, stopCondition } from "./deadline.ts";
 
 /**

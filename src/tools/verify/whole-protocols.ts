@@ -13,6 +13,7 @@ import {
   type Protocol,
   type Random,
   type ProtocolTypes,
+  committee,
 } from "../../protocols/core/index.ts";
 import type { Execute } from "../../protocols/core/service-host/index.ts";
 import {
@@ -36,7 +37,6 @@ import {
   viewstampedReplication,
 } from "../../protocols/viewstamped-replication/index.ts";
 import { logEventIn as zabLog, zab } from "../../protocols/zab/index.ts";
-import { committee } from "../../course/scenarios/index.ts";
 import { anyStormTest, type AnyStormTest, type StormTest, type Subject } from "./storms.ts";
 
 /** The full protocols for randomised fault runs, by family name. Exhaustive searches use reduced models of them. */

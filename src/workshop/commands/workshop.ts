@@ -1,6 +1,6 @@
 import type { Command } from "commander";
-import { parsePort } from "../../platform/command/arguments.ts";
-import { workshopExitCode } from "../../platform/command/exit-codes.ts";
+import { parsePort } from "../../platform/command/index.ts";
+import { workshopExitCode } from "./exit-codes.ts";
 import type { WorkshopFlags } from "./workshop/run.ts";
 
 /** Declares `paxoslab workshop`, which serves the course to a room of participants who have installed nothing. */

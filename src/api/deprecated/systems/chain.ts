@@ -4,7 +4,7 @@ import { agreement } from "../../../protocols/properties/index.ts";
 import { simulate } from "../../../engine/sim/index.ts";
 import { send } from "../../../course/scenarios/effects.ts";
 import { committee } from "../../../course/scenarios/index.ts";
-import type { Scene } from "../../../course/scenarios/scene.ts";
+import type { Scene } from "../../../figures/scene/index.ts";
 import { submit, tenMilliseconds, withSlowLinks } from "../../../course/scenarios/schedule.ts";
 import { bandra, colaba, kurla } from "../../../course/scenarios/wards.ts";
 

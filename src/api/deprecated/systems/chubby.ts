@@ -2,7 +2,7 @@ import { milliseconds } from "../../../protocols/core/index.ts";
 import { simulate } from "../../../engine/sim/index.ts";
 import { lockService, type Locks } from "../../../course/systems/chubby/vocabulary.ts";
 import type { CellOptions, LedgerRule, Lock, FencedLock } from "../../../course/systems/chubby/node.ts";
-import type { Scene } from "../../../course/scenarios/scene.ts";
+import type { Scene } from "../../../figures/scene/index.ts";
 import { submit, tenMilliseconds } from "../../../course/scenarios/schedule.ts";
 import {
   lockedLedger,

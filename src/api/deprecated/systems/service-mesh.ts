@@ -1,6 +1,7 @@
 import { milliseconds, seconds, type Phrasebook, type Property } from "../../../protocols/core/index.ts";
 import { calmNetwork, simulate } from "../../../engine/sim/index.ts";
-import { resumed, type Scene } from "../../../course/scenarios/scene.ts";
+import { resumed } from "../../../course/scenarios/scene.ts";
+import type { Scene } from "../../../figures/scene/index.ts";
 import { submit } from "../../../course/scenarios/schedule.ts";
 import {
   keepsLastGood,

@@ -21,8 +21,8 @@ import type { Servers } from "../../../tools/protocol-file/servers.ts";
 import { exercisesHere, shownPath, solutionFile } from "../../../judge/study/folders.ts";
 import { learnersPath } from "../../../judge/study/migrate-solutions.ts";
 import { isUntouched } from "../../../judge/study/stubs.ts";
-import { badUsage, CliError } from "../../../platform/command/errors.ts";
-import { clusterExitCode } from "../../../platform/command/exit-codes.ts";
+import { badUsage, CliError } from "../../../platform/command/index.ts";
+import { clusterExitCode } from "../exit-codes.ts";
 import { notFoundMessage } from "../../../platform/files/index.ts";
 
 export interface ClusterFlags {

@@ -4,8 +4,8 @@ import { loadProtocol } from "../../node/load-protocol.ts";
 import type { ProtocolSource } from "../../node/messages.ts";
 import { NodeRunner } from "../../node/runner.ts";
 import { FileError } from "../../../tools/protocol-file/import.ts";
-import { CliError, report } from "../../../platform/command/errors.ts";
-import { clusterExitCode } from "../../../platform/command/exit-codes.ts";
+import { CliError, report } from "../../../platform/command/index.ts";
+import { clusterExitCode } from "../exit-codes.ts";
 import { resolveSource } from "./config.ts";
 
 /** Speaks Maelstrom's protocol on standard input and output until the input ends. */

@@ -3,14 +3,14 @@ import { formatHistory } from "../../../engine/history/index.ts";
 import { runWithFaults, type ClusterRun } from "../../run.ts";
 import { NodeFailed, SystemMissing, type Target } from "../../target.ts";
 import { FileError } from "../../../tools/protocol-file/import.ts";
-import { CliError } from "../../../platform/command/errors.ts";
-import { clusterExitCode } from "../../../platform/command/exit-codes.ts";
 import {
+  CliError,
   requireHtmlExtension,
   requireWritable,
   writeOutputFile,
-} from "../../../platform/command/output-files.ts";
-import { ProgressLine } from "../../../platform/command/terminal.ts";
+  ProgressLine,
+} from "../../../platform/command/index.ts";
+import { clusterExitCode } from "../exit-codes.ts";
 import { type ClusterFlags, resolveConfig, type ClusterConfig } from "./config.ts";
 import { reportHtml, whyUntested, verdictText } from "./report.ts";
 

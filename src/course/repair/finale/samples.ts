@@ -1,7 +1,5 @@
 import { createRandom } from "../../../protocols/core/index.ts";
-import { deliver } from "../../../tools/board/choices.ts";
-import { runOf, take } from "../../../tools/board/run.ts";
-import { boardSheet } from "../../../tools/board/sheet.ts";
+import { deliver, runOf, take, boardSheet } from "../../../tools/board/index.ts";
 import type { Sheet } from "../../../figures/sheet/index.ts";
 import type { Table } from "../rule.ts";
 import { requestOf, voteModel } from "../vote/model.ts";

@@ -4,8 +4,7 @@
  */
 import type { NodeId, ProtocolTypes, Script } from "../../../protocols/core/index.ts";
 import { lastIndex, type Position, type ServerState } from "../../../protocols/raft/index.ts";
-import { choicesIn } from "../../../tools/board/choices.ts";
-import { attempt, runOf, take, type BoardRun } from "../../../tools/board/run.ts";
+import { choicesIn, attempt, runOf, take, type BoardRun } from "../../../tools/board/index.ts";
 import type { Attack, Verdict } from "../repair.ts";
 import { boldInputs, lineOf, type Table } from "../rule.ts";
 import { asTaps, isViolated, search, turningPoint, withReplies } from "../runs.ts";

@@ -1,7 +1,6 @@
 /** "Beat the checker" in a notebook: the game itself, and its judge for rules that are written in cells. */
 import { formatList } from "../../../text/index.ts";
-import { captionOf } from "../../../tools/board/captions.ts";
-import { runOf } from "../../../tools/board/run.ts";
+import { captionOf, runOf } from "../../../tools/board/index.ts";
 import { stillLevel } from "../../levels/still.ts";
 import { withDisplay } from "../../../figures/index.ts";
 import { openingLevel, openingTitle, unlessNegated, type Attack } from "../repair.ts";

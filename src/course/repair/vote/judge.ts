@@ -4,7 +4,7 @@
  * replayed before it is shown.
  */
 import { sameData, type Model, type Script, type ScriptAction } from "../../../protocols/core/index.ts";
-import { runOf, type BoardRun } from "../../../tools/board/run.ts";
+import { runOf, type BoardRun } from "../../../tools/board/index.ts";
 import type { Attack, Verdict } from "../repair.ts";
 import type { Line, Table } from "../rule.ts";
 import { asTaps, isViolated, replayed, turningPoint, withReplies } from "../runs.ts";

@@ -1,7 +1,6 @@
 /** The script of "Beat the checker". In each round an attack exposes a flaw, and the learner supplies the rule that removes it. */
 import type { Model, NodeId, ProtocolTypes, Script } from "../../../protocols/core/index.ts";
-import { possibleMoves } from "../../../tools/board/choices.ts";
-import { withTap } from "../../../tools/board/taps.ts";
+import { possibleMoves, withTap } from "../../../tools/board/index.ts";
 import { afterOpening, movesOf, type OpeningMove } from "../../levels/puzzle.ts";
 import type { Attack, Repair } from "../repair.ts";
 import type { Table } from "../rule.ts";

@@ -10,7 +10,7 @@ import {
   type ScriptAction,
 } from "../../../protocols/core/index.ts";
 import { agreement } from "../../../protocols/properties/index.ts";
-import { runOf } from "../../../tools/board/run.ts";
+import { runOf } from "../../../tools/board/index.ts";
 import { boldInputs, type Line } from "../rule.ts";
 import { search } from "../runs.ts";
 import { asksWith, requestOf } from "./model.ts";

@@ -9,7 +9,8 @@ import {
 } from "../../../protocols/core/index.ts";
 import { joinedLog, soundJoints, type JoinedLog, type Joints } from "../../../protocols/joined-log/index.ts";
 import type { Value } from "../../../protocols/multi-paxos/index.ts";
-import { tillRequest, freshAnswers, startingFrom, till, withoutMessages, type Scene } from "../scene.ts";
+import { tillRequest, freshAnswers, startingFrom, till, withoutMessages } from "../scene.ts";
+import type { Scene } from "../../../figures/scene/index.ts";
 import { simulateCommittee, cutLinks, never, submit, tenMilliseconds, withSlowLinks } from "../schedule.ts";
 import { ScriptWriter } from "../script-writer.ts";
 import { andheri, bandra, kurla } from "../wards.ts";

@@ -7,7 +7,8 @@ import {
 } from "../../../protocols/multi-paxos/index.ts";
 import type { Run, Scheduled } from "../../../engine/sim/index.ts";
 import { newMembers } from "../multi-paxos/ward-log.ts";
-import { tillRequest, startingFrom, sameLog, till, withoutMessages, type Scene } from "../scene.ts";
+import { tillRequest, startingFrom, sameLog, till, withoutMessages } from "../scene.ts";
+import type { Scene } from "../../../figures/scene/index.ts";
 import { simulateCommittee, cutLinks, never, submit, tenMilliseconds } from "../schedule.ts";
 import { ScriptWriter } from "../script-writer.ts";
 import { andheri, bandra, dadar, kurla } from "../wards.ts";

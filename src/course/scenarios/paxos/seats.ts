@@ -1,7 +1,7 @@
 import { unchanged, type Transition as AnyTransition } from "../../../protocols/core/index.ts";
 import type { Message, SingleDecree } from "../../../protocols/single-decree/index.ts";
 import { send } from "../effects.ts";
-import type { Moment as AnyMoment, Scene } from "../scene.ts";
+import type { Moment as AnyMoment, Scene } from "../../../figures/scene/index.ts";
 
 type V = SingleDecree<string>;
 export type Transition = AnyTransition<V>;

@@ -9,7 +9,8 @@ import {
 import { raftPhrases } from "../../../protocols/raft/index.ts";
 import { simulate } from "../../../engine/sim/index.ts";
 import { exactly } from "../effects.ts";
-import { tillRequest, startingFrom, type Scene, type Till } from "../scene.ts";
+import { tillRequest, startingFrom, type Till } from "../scene.ts";
+import type { Scene } from "../../../figures/scene/index.ts";
 import { crash, never, separate, submit, tenMilliseconds } from "../schedule.ts";
 import { andheri, bandra, colaba, committee, dadar, kurla, worli } from "../wards.ts";
 import { electLeader, protocolWith, quietTiming, runScene, type TillRaft } from "./scenes.ts";

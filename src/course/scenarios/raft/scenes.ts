@@ -2,7 +2,8 @@ import { milliseconds, nodes, type NodeId, type Protocol } from "../../../protoc
 import { logEventIn, raft, type Configuration, type Raft } from "../../../protocols/raft/index.ts";
 import type { Run, Setup } from "../../../engine/sim/index.ts";
 import { exactly } from "../effects.ts";
-import { tillRequest, freshAnswers, startingFrom, sameLog, till, type Scene } from "../scene.ts";
+import { tillRequest, freshAnswers, startingFrom, sameLog, till } from "../scene.ts";
+import type { Scene } from "../../../figures/scene/index.ts";
 import {
   simulateCommittee,
   crash,

@@ -8,7 +8,7 @@ import {
 } from "../../../protocols/single-decree/index.ts";
 import type { Run, Scheduled, Setup } from "../../../engine/sim/index.ts";
 import { propose } from "../../scenarios/index.ts";
-import type { Scene } from "../../scenarios/scene.ts";
+import type { Scene } from "../../../figures/scene/index.ts";
 import { simulateCommittee, crash, cutLinks, tenMilliseconds } from "../../scenarios/schedule.ts";
 import { andheri, bandra, kurla } from "../../scenarios/wards.ts";
 import { rolesBy } from "./paxos.ts";

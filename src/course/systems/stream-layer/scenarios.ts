@@ -8,7 +8,8 @@ import {
 } from "../../../protocols/core/index.ts";
 import { simulate, type Network, type Run, type Scheduled } from "../../../engine/sim/index.ts";
 import { sentIn } from "../../scenarios/scenario.ts";
-import { resumed, type Scene } from "../../scenarios/scene.ts";
+import { resumed } from "../../scenarios/scene.ts";
+import type { Scene } from "../../../figures/scene/index.ts";
 import {
   constantNetwork,
   crash,

@@ -12,8 +12,8 @@ import {
 } from "../../sweeps/index.ts";
 import { type TableFigure, table } from "../../../figures/index.ts";
 import { fileLimits, readJsonText } from "../../../platform/files/index.ts";
-import { cannotBeRead, CliError } from "../../../platform/command/errors.ts";
-import { experimentExitCode } from "../../../platform/command/exit-codes.ts";
+import { cannotBeRead, CliError } from "../../../platform/command/index.ts";
+import { experimentExitCode } from "../exit-codes.ts";
 
 /** What to compare: two values of a parameter within one sweep, or the sweep with an earlier baseline. */
 export type CompareTarget =

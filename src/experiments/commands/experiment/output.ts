@@ -7,16 +7,17 @@ import {
   type Sweep,
   type MeasureSummary,
 } from "../../sweeps/index.ts";
-import { figureOf, type Figure, type TableFigure, tableText, table } from "../../../figures/index.ts";
+import { type Figure, type TableFigure, tableText, table } from "../../../figures/index.ts";
+import { figureOf } from "../../charts/figure-of.ts";
 import { shellArgument } from "../../../text/index.ts";
 import { FileError } from "../../../tools/protocol-file/import.ts";
-import { CliError } from "../../../platform/command/errors.ts";
-import { experimentExitCode } from "../../../platform/command/exit-codes.ts";
 import {
+  CliError,
   requireHtmlExtension,
   requireWritable,
   writeOutputFile,
-} from "../../../platform/command/output-files.ts";
+} from "../../../platform/command/index.ts";
+import { experimentExitCode } from "../exit-codes.ts";
 import { figureCell, markdownCell, reportPage } from "../../../tools/commands/report-page.ts";
 import { CacheError } from "./cache.ts";
 import { comparisonTables, type ComparisonReport, formatEstimate, formatNumber } from "./comparison.ts";

@@ -12,10 +12,8 @@ import {
   type Sweep,
   type Value,
 } from "../../sweeps/index.ts";
-import { expandPatterns, type Shard } from "../../../platform/command/arguments.ts";
-import { badUsage } from "../../../platform/command/errors.ts";
-import { experimentExitCode } from "../../../platform/command/exit-codes.ts";
-import { ProgressLine } from "../../../platform/command/terminal.ts";
+import { expandPatterns, type Shard, badUsage, ProgressLine } from "../../../platform/command/index.ts";
+import { experimentExitCode } from "../exit-codes.ts";
 import {
   compareWith,
   seedsNeededText,

@@ -6,10 +6,14 @@ import { drawPapers, keyPage, papersPage, type Paper, type QuestionName } from "
 import { version } from "../../../platform/runtime/index.ts";
 import { createRandom } from "../../../protocols/core/index.ts";
 import { shellArgument } from "../../../text/index.ts";
-import { cannotBeWritten, CliError } from "../../../platform/command/errors.ts";
-import { examExitCode } from "../../../platform/command/exit-codes.ts";
-import { requireWritable, writeOutputFile } from "../../../platform/command/output-files.ts";
-import { ProgressLine } from "../../../platform/command/terminal.ts";
+import {
+  cannotBeWritten,
+  CliError,
+  requireWritable,
+  writeOutputFile,
+  ProgressLine,
+} from "../../../platform/command/index.ts";
+import { examExitCode } from "../exit-codes.ts";
 import { isGuessable, newSeed } from "./seed.ts";
 
 export interface ExamFlags {

@@ -24,8 +24,8 @@ import {
   type Member,
   type RosteredReport,
 } from "../../index.ts";
-import { cannotBeRead, CliError, warn } from "../../../platform/command/errors.ts";
-import { gradeExitCode } from "../../../platform/command/exit-codes.ts";
+import { cannotBeRead, CliError, warn } from "../../../platform/command/index.ts";
+import { gradeExitCode } from "../exit-codes.ts";
 
 export const fileError = (message: string, cause?: unknown): CliError =>
   new CliError(message, gradeExitCode.file, { cause });

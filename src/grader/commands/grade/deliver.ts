@@ -20,10 +20,9 @@ import {
   type Rendered,
   type Upload,
 } from "../../index.ts";
-import type { Shard } from "../../../platform/command/arguments.ts";
+import { type Shard, badUsage, CliError, cannotBeWritten, warn } from "../../../platform/command/index.ts";
 import { givenTexts } from "../../../judge/study/reference-solutions.ts";
-import { badUsage, CliError, cannotBeWritten, warn } from "../../../platform/command/errors.ts";
-import { gradeExitCode } from "../../../platform/command/exit-codes.ts";
+import { gradeExitCode } from "../exit-codes.ts";
 import { fileError } from "./course.ts";
 
 export interface GradeFlags {

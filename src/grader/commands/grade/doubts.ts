@@ -11,8 +11,8 @@ import {
   type Doubt,
   type RosteredReport,
 } from "../../index.ts";
-import { gradeExitCode } from "../../../platform/command/exit-codes.ts";
-import { warn } from "../../../platform/command/errors.ts";
+import { gradeExitCode } from "../exit-codes.ts";
+import { warn } from "../../../platform/command/index.ts";
 import type { GradeFlags } from "./deliver.ts";
 
 interface Run {

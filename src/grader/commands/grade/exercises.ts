@@ -2,7 +2,7 @@
 import { catalogue } from "../../../judge/core/index.ts";
 import { findSubmissions, readParts, type Course } from "../../index.ts";
 import { isOfCourse } from "../../../judge/study/stubs.ts";
-import { badUsage, warn } from "../../../platform/command/errors.ts";
+import { badUsage, warn } from "../../../platform/command/index.ts";
 
 /** The exercises of `--exercise`, in the order of the course. */
 export function namedExercises(names: readonly string[]): readonly string[] {

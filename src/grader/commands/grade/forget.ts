@@ -13,8 +13,8 @@ import {
 } from "../../../platform/files/index.ts";
 import { pluralise } from "../../../text/index.ts";
 import { oneLine } from "../../index.ts";
-import { cannotBeRead, CliError, describeFileError, warn } from "../../../platform/command/errors.ts";
-import { gradeExitCode } from "../../../platform/command/exit-codes.ts";
+import { cannotBeRead, CliError, describeFileError, warn } from "../../../platform/command/index.ts";
+import { gradeExitCode } from "../exit-codes.ts";
 import { fileError, readUserFile, loadRoster } from "./course.ts";
 import { searchNames, type Occurrence, type SearchResult } from "./name-search.ts";
 import { findPersonalData, type PersonalData } from "./personal-data.ts";

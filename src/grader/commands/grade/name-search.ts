@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { fromBufferPromise } from "yauzl";
 import { decodeText, fileLimits, readBytes } from "../../../platform/files/index.ts";
-import { describeFileError } from "../../../platform/command/errors.ts";
+import { describeFileError } from "../../../platform/command/index.ts";
 
 export interface Occurrence {
   /** A file, or an entry of a zip file. */

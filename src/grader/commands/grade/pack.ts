@@ -6,7 +6,7 @@ import { pack } from "tar-stream";
 
 /** Files that only the lab, editors and learners need. Declarations and hints would also give away the solutions. */
 const notForGrading =
-  /\.(?:d\.ts|test\.ts)$|README\.md$|^dist\/(?:programs\/lab\/(?:page|player)|notebook\/kernel\/declarations)\//;
+  /\.(?:d\.ts|test\.ts)$|README\.md$|^dist\/(?:lab\/(?:page|player)|kernel\/declarations)\//;
 
 /** Packs only what grading needs: no lessons, manual or pages, and none of the hidden solutions. */
 export const packGrader = (root: string, hiddenSolutions: readonly string[]): Promise<Uint8Array> =>

@@ -5,7 +5,7 @@ import * as v from "valibot";
 import { isTime } from "../../course/times.ts";
 import { Deadline, oneLine, type ClassReport, type Course, type Format } from "../../index.ts";
 import type { BundledCourse } from "./bundled-course.ts";
-import { warn } from "../../../platform/command/errors.ts";
+import { warn } from "../../../platform/command/index.ts";
 import { readUserFile } from "./course.ts";
 import type { GradeFlags } from "./deliver.ts";
 

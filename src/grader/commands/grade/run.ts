@@ -33,9 +33,9 @@ import {
   describeFileError,
   cannotBeWritten,
   warn,
-} from "../../../platform/command/errors.ts";
-import { gradeExitCode } from "../../../platform/command/exit-codes.ts";
-import { ProgressLine } from "../../../platform/command/terminal.ts";
+  ProgressLine,
+} from "../../../platform/command/index.ts";
+import { gradeExitCode } from "../exit-codes.ts";
 import {
   withCourseRules,
   loadCourse,

@@ -16,7 +16,7 @@ import {
   type Member,
   type Semester,
 } from "../../index.ts";
-import { CliError, warn } from "../../../platform/command/errors.ts";
+import { CliError, warn } from "../../../platform/command/index.ts";
 import { loadCourse, fileError, loadRoster } from "./course.ts";
 import { readReport } from "./stored-reports.ts";
 

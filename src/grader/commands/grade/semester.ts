@@ -21,8 +21,8 @@ import {
   type GradedHomework,
   type Homework,
 } from "../../index.ts";
-import { badUsage, warn } from "../../../platform/command/errors.ts";
-import { gradeExitCode } from "../../../platform/command/exit-codes.ts";
+import { badUsage, warn } from "../../../platform/command/index.ts";
+import { gradeExitCode } from "../exit-codes.ts";
 import { orFileError, fileError } from "./course.ts";
 import { writeReport, write } from "./deliver.ts";
 import { exitCodeOf } from "./doubts.ts";

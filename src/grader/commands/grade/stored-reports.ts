@@ -1,7 +1,7 @@
 /** Reads the JSON reports of earlier runs. */
 import { loadExercise } from "../../../judge/core/index.ts";
 import { mergeReports, parseReport, requireAllShards, type ClassReport, type Member } from "../../index.ts";
-import { warn } from "../../../platform/command/errors.ts";
+import { warn } from "../../../platform/command/index.ts";
 import { orFileError, readUserFile } from "./course.ts";
 
 export async function readReport(path: string): Promise<ClassReport> {

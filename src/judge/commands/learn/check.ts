@@ -1,4 +1,4 @@
-// The learner waits for these modules to load, so the grader and the index files are imported only where they are needed.
+// The learner waits for these modules to load, so they are not imported through `study`'s index file.
 import { existsSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
 import { catalogue, catalogued, isPass } from "../../core/index.ts";
@@ -11,14 +11,20 @@ import { layOut } from "../../study/stubs.ts";
 import { newSearchSeed } from "../../study/search-seed.ts";
 import { afterAttempt, untouched } from "../../study/progress-record.ts";
 import { stricterTaskNotice } from "../../study/stricter-judges.ts";
-import { badUsage, CliError, requireCompleteInstallation, warn } from "../../../platform/command/errors.ts";
-import { checkExitCode } from "../../../platform/command/exit-codes.ts";
+import {
+  badUsage,
+  CliError,
+  requireCompleteInstallation,
+  warn,
+  ProgressLine,
+} from "../../../platform/command/index.ts";
+import { checkExitCode } from "../exit-codes.ts";
 import { tryTypeCheck, typeErrorsText } from "../../../tools/protocol-file/type-errors.ts";
 import { withRunPage } from "../../study/failure-files.ts";
 import { defaultWorkFolder, exercisesHere, shownPath, solutionFile } from "../../study/folders.ts";
 import { rungSigns, rungText, type Rung } from "../../study/ladder.ts";
 import { followLadder } from "../../study/terminal-ladder.ts";
-import { ProgressLine } from "../../../platform/command/terminal.ts";
+import type { LoadGraderReader, Solution } from "./grader-reader.ts";
 
 export interface CheckFlags {
   readonly seed?: string;
@@ -35,6 +41,7 @@ export interface CheckFlags {
 export async function checkOnce(
   what: string,
   { seed = "1", longer = false, course }: CheckFlags,
+  loadReader: LoadGraderReader,
   hasSeed = false,
   takeChecker: () => PreparedChecker | undefined = () => undefined,
 ): Promise<number> {
@@ -43,11 +50,10 @@ export async function checkOnce(
   if (!/^-?\d{1,15}$/.test(seed)) {
     throw badUsage(`--seed must be an integer, but got "${seed}".`);
   }
-  if (course !== undefined)
-    await (await import("../../../grader/commands/grade/course.ts")).loadCourseForLearners(course);
-  const submitted = await solutionsIn(what);
+  if (course !== undefined) await (await loadReader()).loadCourseForLearners(course);
+  const submitted = isSubmission(what) ? await (await loadReader()).solutionsIn(what) : [];
   const codes: number[] = [];
-  for (const solution of submitted.length > 0 ? submitted : [await exerciseAndFile(what)]) {
+  for (const solution of submitted.length > 0 ? submitted : [await exerciseAndFile(what, loadReader)]) {
     const { slug, isProject = false } = catalogued(solution.slug);
     if (longer && !isProject) throw badUsage(`--longer is only for projects, and ${slug} is not one.`);
     if (isProject && hasSeed && !longer)
@@ -63,36 +69,10 @@ export async function checkOnce(
   return Math.max(...codes);
 }
 
-interface Solution {
-  readonly slug: string;
-  readonly file: string;
-  /** The solution's source, if the grader's reader extracted it from the file, for example from a notebook. */
-  readonly text?: string;
-}
-
-/**
- * Extracts the solutions from a submission file, as `grade` would. The result is empty if the file contains none, or if it is
- * simply named after an exercise, such as `acceptor.ts`, and can be checked directly.
- */
-async function solutionsIn(file: string): Promise<readonly Solution[]> {
-  const slugs = catalogue.map(({ slug }) => slug);
-  if (slugs.includes(basename(file, ".ts")) || !statSync(file, { throwIfNoEntry: false })?.isFile())
-    return [];
-  const { otherExerciseText, readParts, solutionNameOf } = await import("../../../grader/index.ts");
-  const named = solutionNameOf(file)?.exercise;
-  const found = await readParts([{ path: file }], named === undefined ? slugs : [named]);
-  const solutions = found.flatMap((one) =>
-    one.kind === "text" ? { slug: one.exercise, file, text: one.text } : [],
-  );
-  const problem = found.find((one) => one.kind === "problem");
-  if (solutions.length === 0 && problem !== undefined && named !== undefined)
-    throw new CliError(problem.sentence, checkExitCode.notPassed);
-  for (const { slug, text } of solutions) {
-    const misnamed = otherExerciseText(slug, text);
-    if (misnamed !== null) warn(`${file}: ${misnamed}`);
-  }
-  return solutions;
-}
+/** Whether this is a file that is not simply named after an exercise, as `acceptor.ts` is, so that the grader must read it. */
+const isSubmission = (file: string): boolean =>
+  !catalogue.some(({ slug }) => slug === basename(file, ".ts")) &&
+  statSync(file, { throwIfNoEntry: false })?.isFile() === true;
 
 async function checkSolution(
   { slug, file, text }: Solution,
@@ -141,15 +121,14 @@ export async function typeErrorsFirst(file: string): Promise<string> {
 const isLearnersFile = (slug: string, file: string): boolean =>
   isSamePath(file, solutionFile(slug, exercisesHere()));
 
-async function exerciseAndFile(what: string): Promise<Solution> {
+async function exerciseAndFile(what: string, loadReader: LoadGraderReader): Promise<Solution> {
   const slug = basename(what, ".ts");
   if (!catalogue.some((entry) => entry.slug === slug)) {
     if (existsSync(join(what, "judge.ts")))
       throw badUsage(
         `${what} has a judge.ts: add it to "exercises" in course.yaml, and pass --course course.yaml.`,
       );
-    const { solutionNameOf } = await import("../../../grader/index.ts");
-    if (solutionNameOf(what) !== null && /\.\w+$/.test(what) && !existsSync(what))
+    if (/\.\w+$/.test(what) && !existsSync(what) && (await loadReader()).isSolutionName(what))
       throw new CliError(notFoundMessage("File", what), checkExitCode.noFile);
     const names = catalogue.map((entry) => entry.slug).join(", ");
     throw badUsage(

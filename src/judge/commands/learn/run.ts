@@ -32,11 +32,11 @@ import { rungText } from "../../study/ladder.ts";
 import { ReadyChecker } from "../../study/ready-checker.ts";
 import { followLadder } from "../../study/terminal-ladder.ts";
 import { withHint } from "../../study/progress-record.ts";
-import { badUsage, CliError, describeFileError } from "../../../platform/command/errors.ts";
-import { checkExitCode, exitCode } from "../../../platform/command/exit-codes.ts";
+import { badUsage, CliError, describeFileError, exitCode } from "../../../platform/command/index.ts";
+import { checkExitCode } from "../exit-codes.ts";
 import { isSolutionHidden } from "../../study/reference-solutions.ts";
-import { loadCourseForLearners } from "../../../grader/commands/grade/course.ts";
 import { typeErrorsFirst } from "./check.ts";
+import type { LoadGraderReader } from "./grader-reader.ts";
 import { SaveWatcher } from "./save-watcher.ts";
 
 export interface LearnFlags {
@@ -86,8 +86,13 @@ function openScreen(onKey: (key: Key) => void, onResize: () => void): () => void
 }
 
 /** Runs until the learner quits. */
-export async function learn(slug: string | undefined, { dir, course }: LearnFlags): Promise<number> {
-  const hiddenSolutions = course === undefined ? [] : (await loadCourseForLearners(course)).hiddenSolutions;
+export async function learn(
+  slug: string | undefined,
+  { dir, course }: LearnFlags,
+  loadReader: LoadGraderReader,
+): Promise<number> {
+  const hiddenSolutions =
+    course === undefined ? [] : (await (await loadReader()).loadCourseForLearners(course)).hiddenSolutions;
   if (slug !== undefined && !catalogue.some((entry) => entry.slug === slug)) {
     const names = catalogue.map((entry) => entry.slug).join(", ");
     throw badUsage(`There is no exercise "${slug}". The exercises are ${names}.`);

@@ -1,4 +1,4 @@
-import type { Book, BookRules, Order, Outcome, Vote } from "../../../course/systems/ledger/book.ts";
+import type { Book, BookRules, Order, Outcome, Vote } from "../../../course/systems/ledger/index.ts";
 
 const amountsOf = ({ changes }: Order, account: string): readonly number[] =>
   changes.filter((change) => change.account === account).map(({ amount }) => amount);

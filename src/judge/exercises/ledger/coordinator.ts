@@ -1,6 +1,6 @@
 /** The coordinator's decision: first single calls, then whole runs in search of a transfer that is not atomic. */
 import * as fc from "fast-check";
-import type { BookRules, Outcome, Standing, Vote } from "../../../course/systems/ledger/book.ts";
+import type { BookRules, Outcome, Standing, Vote } from "../../../course/systems/ledger/index.ts";
 import { generated } from "../../core/generated.ts";
 
 function allLists<Item>(items: readonly Item[], length: number): readonly (readonly Item[])[] {

@@ -1,7 +1,7 @@
 /** Histories of one branch: a few overlapping transfers, whose messages are duplicated and reordered. */
 import * as fc from "fast-check";
 import type { Random } from "../../../protocols/core/index.ts";
-import type { BookRules, Order, Outcome } from "../../../course/systems/ledger/book.ts";
+import type { BookRules, Order, Outcome } from "../../../course/systems/ledger/index.ts";
 import { generated } from "../../core/generated.ts";
 import { valueLabels } from "../../core/labels.ts";
 import type { Trial } from "../../core/trial.ts";

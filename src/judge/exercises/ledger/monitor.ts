@@ -1,5 +1,5 @@
 /** The contract of a branch in two-phase commit. The monitor sees only votes and balances, so a book of any design passes. */
-import type { Order, Outcome } from "../../../course/systems/ledger/book.ts";
+import type { Order, Outcome } from "../../../course/systems/ledger/index.ts";
 import type { Trial } from "../../core/trial.ts";
 import { netChange, orderText, type Branch } from "./branch.ts";
 

@@ -6,7 +6,7 @@ import {
   type Outcome,
   type Vote,
   type BookRules,
-} from "../../../course/systems/ledger/book.ts";
+} from "../../../course/systems/ledger/index.ts";
 import { variationsOf, inPlaceOf } from "../../core/exercise.ts";
 
 /** The judge calls each function directly, and never looks inside a book. */

@@ -11,8 +11,8 @@ import {
   CliError,
   requireCompleteInstallation,
   writtenPath,
-} from "../../../platform/command/errors.ts";
-import { jupyterExitCode } from "../../../platform/command/exit-codes.ts";
+} from "../../../platform/command/index.ts";
+import { jupyterExitCode } from "../exit-codes.ts";
 import { provideTslab } from "../../../kernel/commands/tslab.ts";
 import { copyCourse, lessonsFolder } from "./copies.ts";
 

@@ -24,8 +24,8 @@ import {
   type KernelSpec,
 } from "../../../kernel/client/index.ts";
 import { formatCount } from "../../../text/index.ts";
-import { badUsage, CliError } from "../../../platform/command/errors.ts";
-import { runExitCode } from "../../../platform/command/exit-codes.ts";
+import { badUsage, CliError } from "../../../platform/command/index.ts";
+import { runExitCode } from "../exit-codes.ts";
 import { provideTslab } from "../../../kernel/commands/tslab.ts";
 import { type RunFlags, planTargets, type Job, resolveNotebooks } from "./targets.ts";
 

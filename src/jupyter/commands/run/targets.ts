@@ -5,9 +5,8 @@ import { fileURLToPath } from "node:url";
 import { makeFolder } from "../../../platform/files/index.ts";
 import type { Parameter, OtherLanguage } from "../../../kernel/ipynb/index.ts";
 import { formerNames } from "../../../lab/shared/former-names.ts";
-import { expandPatterns } from "../../../platform/command/arguments.ts";
-import { badUsage, CliError, describeFileError } from "../../../platform/command/errors.ts";
-import { runExitCode } from "../../../platform/command/exit-codes.ts";
+import { expandPatterns, badUsage, CliError, describeFileError } from "../../../platform/command/index.ts";
+import { runExitCode } from "../exit-codes.ts";
 
 export interface RunFlags {
   readonly kernel: string;

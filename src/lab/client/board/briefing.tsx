@@ -1,4 +1,4 @@
-import type { Puzzle } from "../../../tools/board/index.ts";
+import type { Puzzle } from "../../../course/levels/index.ts";
 
 /** A level's situation, and the line that is wrong in it. */
 export function Briefing({ briefing, bug, ownLine }: Puzzle & { readonly ownLine: string | undefined }) {

@@ -1,14 +1,6 @@
 import { useMemo, useState } from "preact/hooks";
-import {
-  lensOf,
-  levelNumbered,
-  possibleMoves,
-  replayCorrectly,
-  runOf,
-  tapsIn,
-  type Level,
-  type Puzzle,
-} from "../../../tools/board/index.ts";
+import { lensOf, possibleMoves, replayCorrectly, runOf, tapsIn } from "../../../tools/board/index.ts";
+import { levelNumbered, type Level, type Puzzle } from "../../../course/levels/index.ts";
 import { formatCount } from "../../../text/index.ts";
 import type { SavedRepair } from "../../shared/level-results.ts";
 import type { LevelRepair } from "../repair/level-repair.tsx";

@@ -1,5 +1,6 @@
 import { useMemo, useState } from "preact/hooks";
-import { firstTaps, itemOf, runOf, tapsIn, type Level, type Puzzle } from "../../../tools/board/index.ts";
+import { firstTaps, itemOf, runOf, tapsIn } from "../../../tools/board/index.ts";
+import type { Level, Puzzle } from "../../../course/levels/index.ts";
 import type { BoardAdvice, Moves } from "./props.ts";
 import { useAdvice, type Answer } from "./use-advice.ts";
 

@@ -1,7 +1,7 @@
 /** A lesson as slides. The page reads the lecturer's copy once, and has nothing with which to save it. */
 import { effect, useSignal } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import { levelNumbered } from "../../../tools/board/index.ts";
+import { levelNumbered } from "../../../course/levels/index.ts";
 import { plotlyMime } from "../../../kernel/worker/display/browser.ts";
 import type { PageHost } from "../../host/host.ts";
 import { deckOf, presentedCells } from "../../shared/deck/deck.ts";

@@ -1,6 +1,7 @@
 /** A level on a slide: first its puzzle, and then the checker's attack, one move at a press. */
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { levelNumbered, runOf, type Puzzle } from "../../../tools/board/index.ts";
+import { runOf } from "../../../tools/board/index.ts";
+import { levelNumbered, type Puzzle } from "../../../course/levels/index.ts";
 import { Briefing } from "../board/briefing.tsx";
 import type { Moves } from "../board/props.ts";
 import { useAdvice } from "../board/use-advice.ts";

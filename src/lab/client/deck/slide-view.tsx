@@ -1,5 +1,5 @@
 import { useErrorBoundary } from "preact/hooks";
-import type { Puzzle } from "../../../tools/board/index.ts";
+import type { Puzzle } from "../../../course/levels/index.ts";
 import type { Slide } from "../../shared/deck/slide.ts";
 import type { CellModel, CodeCellModel } from "../model/cell.ts";
 import type { KnobRuns } from "../model/knob-runs.ts";

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import { levels, type Level } from "../../../tools/board/index.ts";
+import { levels, type Level } from "../../../course/levels/index.ts";
 import { openingLevel, openingTitle } from "../../../course/repair/index.ts";
 import { formatCount } from "../../../text/index.ts";
 import { lessonNumber } from "../../shared/paths.ts";

@@ -1,5 +1,6 @@
 /** The worker that searches for hints, so that the board never waits for the model checker. */
-import { Adviser, levelNumbered } from "../../../tools/board/index.ts";
+import { Adviser } from "../../../tools/board/index.ts";
+import { levelNumbered } from "../../../course/levels/index.ts";
 import type { ProtocolTypes, Script } from "../../../protocols/core/index.ts";
 
 interface Question {

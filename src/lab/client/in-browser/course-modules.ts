@@ -27,7 +27,7 @@ const slowModules: typeof modules = {
   }),
 };
 
-const protocolsAndSystems = import.meta.glob<object>("../../../../api/{protocols,systems}/**/*.ts");
+const protocolsAndSystems = import.meta.glob<object>("../../../api/{protocols,systems}/**/*.ts");
 
 /** Imports a module for a cell that is being rerun because a knob changed. */
 export const quickModule = async (specifier: string): Promise<object> => importModule(specifier, modules);
@@ -39,7 +39,7 @@ export const courseModule = async (specifier: string): Promise<object> =>
 /** @throws Error if the module is not available in the browser. */
 async function importModule(specifier: string, known: typeof modules): Promise<object> {
   const load =
-    known[specifier] ?? protocolsAndSystems[`${specifier.replace(/^paxoslab/, "../../../../api")}.ts`];
+    known[specifier] ?? protocolsAndSystems[`${specifier.replace(/^paxoslab/, "../../../api")}.ts`];
   if (load === undefined)
     throw new Error(`“${specifier}” is not available in the browser, only in the local kernel.`);
   return load();

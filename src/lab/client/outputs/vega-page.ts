@@ -2,8 +2,8 @@
 import type * as Vega from "vega";
 import type * as VegaLite from "vega-lite";
 // The packages do not export their builds for browsers.
-import vegaLiteSource from "../../../../../node_modules/vega-lite/build/vega-lite.min.js?raw";
-import vegaSource from "../../../../../node_modules/vega/build/vega.min.js?raw";
+import vegaLiteSource from "../../../../node_modules/vega-lite/build/vega-lite.min.js?raw";
+import vegaSource from "../../../../node_modules/vega/build/vega.min.js?raw";
 
 export function vegaPage(specification: unknown, isLite: boolean): string {
   const json = JSON.stringify(specification).replaceAll("<", "\\u003c");

@@ -1,6 +1,6 @@
 import { effect, untracked } from "@preact/signals";
 import { render } from "preact";
-import { levels } from "../../../tools/board/index.ts";
+import { levels } from "../../../course/levels/index.ts";
 import { openingLevel } from "../../../course/repair/index.ts";
 import type { PageHost } from "../../host/host.ts";
 import type { ExerciseSummary, LessonCell } from "../../host/lessons.ts";

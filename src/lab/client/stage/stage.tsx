@@ -100,7 +100,7 @@ function ItemView({
 export interface SvgProps {
   readonly width: number;
   readonly height: number;
-  /** A drawing from `course/figures`, in which all text is escaped. */
+  /** A drawing from `figures`, in which all text is escaped. */
   readonly svg: string;
 }
 

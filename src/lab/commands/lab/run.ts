@@ -9,9 +9,8 @@ import {
   type Lab,
   type LabOptions,
 } from "../../server/index.ts";
-import { CliError } from "../../../platform/command/errors.ts";
+import { CliError, stopOnSignal } from "../../../platform/command/index.ts";
 import { loadCourseForLearners } from "../../../grader/commands/grade/course.ts";
-import { stopOnSignal } from "../../../platform/command/terminal.ts";
 import { provideTslab } from "../../../kernel/commands/tslab.ts";
 
 /** The options that `lab` and `singleuser` share. */

@@ -4,8 +4,8 @@ import { formatCount } from "../../../text/index.ts";
 import * as folders from "../../server/work-folder.ts";
 import { exercisesHere, migrateSolutions } from "../../../judge/study/index.ts";
 import { defaultWorkFolder } from "../../../judge/study/folders.ts";
-import { cannotBeRead, CliError } from "../../../platform/command/errors.ts";
-import { workExitCode } from "../../../platform/command/exit-codes.ts";
+import { cannotBeRead, CliError } from "../../../platform/command/index.ts";
+import { workExitCode } from "../exit-codes.ts";
 
 /** @throws CliError */
 export async function saveWork(file: string, folder = defaultWorkFolder()): Promise<void> {

@@ -2,8 +2,8 @@ import { resolve } from "node:path";
 import { LimitError } from "../../../platform/files/index.ts";
 import { formatCount } from "../../../text/index.ts";
 import { planOf, SiteError, writeSite } from "../../index.ts";
-import { CliError } from "../../../platform/command/errors.ts";
-import { siteExitCode } from "../../../platform/command/exit-codes.ts";
+import { CliError } from "../../../platform/command/index.ts";
+import { siteExitCode } from "../exit-codes.ts";
 
 export interface SiteFlags {
   readonly out: string;

@@ -30,8 +30,8 @@ import {
   type LinearizabilityOptions,
 } from "../../../protocols/properties/index.ts";
 import { FileError, importFile } from "../../protocol-file/import.ts";
-import { badUsage, cannotBeRead, cannotBeWritten, CliError } from "../../../platform/command/errors.ts";
-import { historyExitCode } from "../../../platform/command/exit-codes.ts";
+import { badUsage, cannotBeRead, cannotBeWritten, CliError } from "../../../platform/command/index.ts";
+import { historyExitCode } from "../exit-codes.ts";
 import { figureCell, reportPage } from "../report-page.ts";
 import { formatCount, findConflictMarker } from "../../../text/index.ts";
 

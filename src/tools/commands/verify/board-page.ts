@@ -28,7 +28,7 @@ export async function boardHtml(
   });
   if (missing !== undefined) throw new Error(`it needs “${missing}”`);
   requireLoads(script, seconds);
-  const board = installedText("paxoslab/package.json", "../dist/programs/lab/board/board.js")!;
+  const board = installedText("paxoslab/package.json", "../dist/lab/board/board.js")!;
   return `<main></main><script>${inline(board)}</script><script type="module">${inline(script)}</script>`;
 }
 

@@ -6,8 +6,8 @@ import { ChangedModelError, ModelFault, StepFault, SymmetryError } from "../../.
 import { UnrepeatableRunError } from "../../../engine/sim/index.ts";
 import { frameLocations } from "../../../text/index.ts";
 import { faultInFile, FileError } from "../../protocol-file/import.ts";
-import { badUsage, CliError } from "../../../platform/command/errors.ts";
-import { verifyExitCode } from "../../../platform/command/exit-codes.ts";
+import { badUsage, CliError } from "../../../platform/command/index.ts";
+import { verifyExitCode } from "../exit-codes.ts";
 import type { Task } from "./worker-client.ts";
 
 /** Turns an error that the user can fix into a message and an exit code. Any other error is our bug, and is rethrown. */

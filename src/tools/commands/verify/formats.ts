@@ -15,8 +15,8 @@ import type { MessageSetReport, Report, SavedSearch } from "../../../engine/chec
 import { fileLimits, readBytes, writeAtomically, formatMegabytes } from "../../../platform/files/index.ts";
 import { formatData, type ProtocolTypes } from "../../../protocols/core/index.ts";
 import { shellArgument } from "../../../text/index.ts";
-import { cannotBeRead, CliError, describeFileError } from "../../../platform/command/errors.ts";
-import { verifyExitCode } from "../../../platform/command/exit-codes.ts";
+import { cannotBeRead, CliError, describeFileError } from "../../../platform/command/index.ts";
+import { verifyExitCode } from "../exit-codes.ts";
 import type { Task, Verdict } from "./worker-client.ts";
 import { version } from "../../../platform/runtime/index.ts";
 

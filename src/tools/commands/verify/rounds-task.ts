@@ -4,7 +4,7 @@ import { modelIn } from "../../protocol-file/exported-model.ts";
 import { serverIn } from "../../protocol-file/exported-server.ts";
 import { FileError, importAgain, importFile, isProtocol } from "../../protocol-file/import.ts";
 import { recordedProtocol, type StepRecord } from "../../step-guard/index.ts";
-import { badUsage } from "../../../platform/command/errors.ts";
+import { badUsage } from "../../../platform/command/index.ts";
 import { sourceOf } from "./formats.ts";
 import { confirmOnFreshCopy } from "./replay.ts";
 import { searchInRounds } from "./rounds.ts";

@@ -3,10 +3,15 @@ import type { Recording, Settings } from "../../verify/index.ts";
 import { fileLimits, readJsonText } from "../../../platform/files/index.ts";
 import { knobNames } from "../../../protocols/core/index.ts";
 import { families } from "../../../protocols/models.ts";
-import { badUsage, cannotBeRead, CliError } from "../../../platform/command/errors.ts";
-import { verifyExitCode } from "../../../platform/command/exit-codes.ts";
-import { requireWritable, writeOutputFile } from "../../../platform/command/output-files.ts";
-import { ProgressLine } from "../../../platform/command/terminal.ts";
+import {
+  badUsage,
+  cannotBeRead,
+  CliError,
+  requireWritable,
+  writeOutputFile,
+  ProgressLine,
+} from "../../../platform/command/index.ts";
+import { verifyExitCode } from "../exit-codes.ts";
 import type { TypeDiagnostic } from "../../protocol-file/type-errors.ts";
 import { runInWorker, type Method, type Task, type Verdict } from "./worker-client.ts";
 

@@ -10,8 +10,8 @@ import { datedLines, stopCondition, storyLines, tellWithAnomalies } from "../../
 import { muted } from "../../../engine/check/index.ts";
 import { formatCount } from "../../../text/index.ts";
 import { projectOf } from "../../protocol-file/exported-server.ts";
-import { CliError } from "../../../platform/command/errors.ts";
-import { verifyExitCode } from "../../../platform/command/exit-codes.ts";
+import { CliError } from "../../../platform/command/index.ts";
+import { verifyExitCode } from "../exit-codes.ts";
 import { recordingOf } from "./formats.ts";
 import { impureFile } from "./replay.ts";
 import { onlyASample, progressReporter, type RoundsOptions } from "./rounds.ts";

@@ -41,7 +41,7 @@ import type { ProtocolTypes } from "../../../protocols/core/index.ts";
 import { formatCount } from "../../../text/index.ts";
 import { loadModel } from "../../protocol-file/exported-model.ts";
 import { keepLoopsInterruptible, limitOutput, recordedProtocol, StepRecord } from "../../step-guard/index.ts";
-import { badUsage, CliError } from "../../../platform/command/errors.ts";
+import { badUsage, CliError } from "../../../platform/command/index.ts";
 import {
   runInWorker,
   isRandom,

@@ -5,8 +5,8 @@ import { basename, dirname, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { ProjectConfigs } from "../../../kernel/project/index.ts";
 import { LocalFiles } from "../../../kernel/service/index.ts";
-import { badUsage, CliError } from "../../../platform/command/errors.ts";
-import { verifyExitCode } from "../../../platform/command/exit-codes.ts";
+import { badUsage, CliError } from "../../../platform/command/index.ts";
+import { verifyExitCode } from "../exit-codes.ts";
 import { notFoundMessage } from "../../../platform/files/index.ts";
 
 /** The polling interval, in milliseconds. */

@@ -6,8 +6,8 @@ import type { Recording, VerifyOptions, WalkPlan } from "../../verify/index.ts";
 import { stepLimits, type Post, type WalkReport } from "../../../engine/check/index.ts";
 import type { Script, ProtocolTypes } from "../../../protocols/core/index.ts";
 import { overrunText, pollIntervalMs, StepRecord, type Overrun } from "../../step-guard/index.ts";
-import { CliError } from "../../../platform/command/errors.ts";
-import { verifyExitCode } from "../../../platform/command/exit-codes.ts";
+import { CliError } from "../../../platform/command/index.ts";
+import { verifyExitCode } from "../exit-codes.ts";
 
 export interface Task<Kind extends Method["kind"] = Method["kind"]> {
   readonly subject: Recording["subject"];

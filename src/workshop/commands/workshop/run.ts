@@ -4,9 +4,8 @@ import { LabStartError } from "../../../lab/server/http.ts";
 import { SiteError } from "../../../site/index.ts";
 import { startWorkshop, type Workshop } from "../../index.ts";
 import { builtInPlans } from "../../plan-file.ts";
-import { badUsage, CliError, describeFileError } from "../../../platform/command/errors.ts";
-import { workshopExitCode } from "../../../platform/command/exit-codes.ts";
-import { stopOnSignal } from "../../../platform/command/terminal.ts";
+import { badUsage, CliError, describeFileError, stopOnSignal } from "../../../platform/command/index.ts";
+import { workshopExitCode } from "../exit-codes.ts";
 
 export interface WorkshopFlags {
   readonly host?: string;

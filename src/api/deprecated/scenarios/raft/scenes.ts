@@ -1,5 +1,6 @@
 import { milliseconds, unchanged, type Protocol } from "../../../../protocols/core/index.ts";
-import { tillRequest, startingFrom, type Scene } from "../../../../course/scenarios/scene.ts";
+import { tillRequest, startingFrom } from "../../../../course/scenarios/scene.ts";
+import type { Scene } from "../../../../figures/scene/index.ts";
 import { crash, submit, cutLinks } from "../../../../course/scenarios/schedule.ts";
 import { andheri, bandra, dadar, kurla } from "../../../../course/scenarios/wards.ts";
 import {

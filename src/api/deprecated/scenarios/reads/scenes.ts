@@ -7,8 +7,8 @@ import {
   startingFrom,
   till,
   withoutMessages,
-  type Scene,
 } from "../../../../course/scenarios/scene.ts";
+import type { Scene } from "../../../../figures/scene/index.ts";
 import {
   simulateCommittee,
   never,

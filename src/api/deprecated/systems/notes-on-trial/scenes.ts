@@ -3,7 +3,7 @@ import { singleDecreePhrases, type SingleDecree } from "../../../../protocols/si
 import { simulate, type Run } from "../../../../engine/sim/index.ts";
 import { send } from "../../../../course/scenarios/effects.ts";
 import { committee, committeeRun, hasty, propose } from "../../../../course/scenarios/index.ts";
-import type { Scene } from "../../../../course/scenarios/scene.ts";
+import type { Scene } from "../../../../figures/scene/index.ts";
 import {
   crash,
   cutLinks,

@@ -1,0 +1,25 @@
+/** What every command shares: errors, exit codes, the values of options, output files and the terminal. */
+export { exitCodes, exitCode } from "./exit-codes.ts";
+export {
+  CliError,
+  warn,
+  badUsage,
+  cannotBeWritten,
+  describeFileError,
+  report,
+  cannotBeRead,
+  requireCompleteInstallation,
+  writtenPath,
+} from "./errors.ts";
+export {
+  parsePort,
+  parseAmount,
+  parseCount,
+  parsePositive,
+  parseJobs,
+  parseShard,
+  expandPatterns,
+  type Shard,
+} from "./arguments.ts";
+export { requireHtmlExtension, requireWritable, writeOutputFile } from "./output-files.ts";
+export { ProgressLine, stopOnSignal } from "./terminal.ts";

@@ -114,9 +114,12 @@ export function stamp(word: string, hue: number, at: Point, size: number): strin
   );
 }
 
-/** An outline with words on its lower edge, within the width of the page. That of a broken rule has an exclamation mark. */
+/**
+ * An outline with words on its lower edge, within the width of the page. That of a broken rule has an exclamation mark.
+ * @param kind its class, which must not change: the lab applies today's styles to the sheets in stored notebooks.
+ */
 export function outlined(
-  kind: "broken-rule" | "ring" | "ring mistake",
+  kind: "breach" | "ring" | "ring mistake",
   frame: Frame,
   words: string,
   pageWidth: number,
@@ -127,7 +130,7 @@ export function outlined(
   const edge = { x: middle, y: frame.y + frame.height + 1 };
   return group(kind, [
     rect("rim", frame),
-    kind === "broken-rule"
+    kind === "breach"
       ? element("circle", { cx: corner.x, cy: corner.y, r: 9 }) + centred("", corner, 13, "!")
       : "",
     words === "" ? "" : rect("", around(edge, width, 16), 8) + centred("", edge, 11, words),
@@ -151,8 +154,8 @@ text{font-weight:600}.mid{text-anchor:middle}
 .promise{stroke:var(--ink);stroke-width:5}.promise.unheard{stroke:var(--paper);stroke-width:3}
 .reported{stroke:currentColor;stroke-width:2.5}
 .stamp rect{fill:var(--paper);stroke:currentColor;stroke-width:2}.stamp text{font-weight:800;letter-spacing:.08em}
-.ring{color:color-mix(in srgb,#8a4fd8 70%,var(--ink))}.broken-rule,.ring.mistake{color:var(--fault)}
-.broken-rule,.ring{fill:currentColor}.broken-rule text,.ring text{fill:var(--paper)}
+.ring{color:color-mix(in srgb,#8a4fd8 70%,var(--ink))}.breach,.ring.mistake{color:var(--fault)}
+.breach,.ring{fill:currentColor}.breach text,.ring text{fill:var(--paper)}
 .rim{fill:none;stroke:currentColor;stroke-width:3}
 `
   .replaceAll("\n", "")

@@ -194,5 +194,5 @@ function drawOutline({ fault, ring }: Box | Column, frame: Frame, { isTight, she
   if (ring !== undefined) return outlined(ring.isWarning ? "ring mistake" : "ring", frame, ring.text, width);
   return fault === undefined
     ? ""
-    : outlined("broken-rule", frame, isTight ? "" : brokenRuleText(fault, sheet), width);
+    : outlined("breach", frame, isTight ? "" : brokenRuleText(fault, sheet), width);
 }

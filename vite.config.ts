@@ -83,7 +83,7 @@ export default defineConfig({
     rolldownOptions: { treeshake, checks: { eval: false } },
   },
   build: {
-    outDir: "../../../../dist/programs/lab/page",
+    outDir: "../../../dist/lab/page",
     emptyOutDir: true,
     // `paxoslab site` looks up there what its pages load.
     manifest: true,

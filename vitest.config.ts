@@ -4,6 +4,7 @@ import { basename, dirname, join } from "node:path";
 import { defaultServerConditions } from "vite";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { parseCLI } from "vitest/node";
+import { partsAndSuites, pureFolders, usableBy } from "./dev/parts.ts";
 import type * as Folders from "./src/judge/study/folders.ts";
 import { kindsOfMode, leftOut, testFiles } from "./test/support/kinds.ts";
 import { Reporter } from "./test/support/reporter.ts";
@@ -21,10 +22,17 @@ const ownCatalogue = [
   "test/grader/course/own-exercise",
   "test/lab/server/course-exercise",
   "test/judge/study/check",
-].map((name) => `${name}{,.slow}.test.ts`);
+].map((name) => `${name}{,.integration,.slow}.test.ts`);
 
 /** Tests that replace the package's folder with `vi.mock`, which has no effect on built modules. */
 const ownRoot = "test/judge/study/{deleted-solutions.slow,line-ends}.test.ts";
+
+const endToEnd = "test/*/e2e/**/*.test.ts";
+
+/** Tests of the judge and of what builds on it. Only these load the catalogue of exercises before they start. */
+const withJudge = Object.keys(partsAndSuites)
+  .filter((part) => usableBy(part).has("judge"))
+  .map((part) => `test/${part}/**/*.test.ts`);
 
 const campaigns = "test/**/*.campaign.test.ts";
 
@@ -35,11 +43,11 @@ const built = {
 };
 
 /**
- * Node itself loads the pure layers. Vite would transform a thousand files and turn each use of an import into the call
+ * Node itself loads the pure code. Vite would transform a thousand files and turn each use of an import into the call
  * of a getter, which slows searches and simulations. In watch mode Vite must load them, to see changes.
  */
-const pureLayers = process.argv.includes("run")
-  ? [/\/src\/(?:api(?!(?:\/compat)?\/study|\/vitest)|text|protocols|engine|course)\//]
+const pureParts = process.argv.includes("run")
+  ? [new RegExp(`/src/(?:api(?!(?:/compat)?/study|/vitest)|${pureFolders.join("|")})/`)]
   : [];
 
 /** Projects say how a file is run, not when: test/support/kinds.ts decides that. */
@@ -48,25 +56,32 @@ const projects = (excluded: readonly string[]): TestProjectInlineConfiguration[]
     // These files leave nothing behind, and sharing processes saves hundreds of starts.
     {
       name: "unit",
-      server: { deps: { external: pureLayers } },
+      server: { deps: { external: pureParts } },
+      include: ["test/**/*.test.ts"],
+      exclude: [endToEnd, campaigns, ...withJudge],
+      isolate: false,
+    },
+    {
+      name: "judge",
+      server: { deps: { external: pureParts } },
       setupFiles: ["test/judge/shared-catalogue.ts", "test/judge/stubs/judge-in-turn.ts"],
-      include: ["test/**/*.test.ts", "exercises/**/*.test.ts"],
-      exclude: ["test/e2e/**", campaigns, ownRoot, ...ownCatalogue],
+      include: [...withJudge, "exercises/**/*.test.ts"],
+      exclude: [endToEnd, campaigns, ownRoot, ...ownCatalogue],
       isolate: false,
     },
     { ...built, name: "catalogue", include: ownCatalogue, exclude: [] },
-    { name: "own root", server: { deps: { external: pureLayers } }, include: [ownRoot], exclude: [] },
+    { name: "own root", server: { deps: { external: pureParts } }, include: [ownRoot], exclude: [] },
     {
       ...built,
       name: "e2e",
-      include: ["test/e2e/**/*.test.ts"],
+      include: [endToEnd],
       exclude: [campaigns],
       isolate: false,
       // They spend much of their time waiting for the programs and pages that they start.
       maxWorkers: 3,
       sequence: { groupOrder: 1 },
     },
-    { name: "campaign", server: { deps: { external: pureLayers } }, include: [campaigns], exclude: [] },
+    { name: "campaign", server: { deps: { external: pureParts } }, include: [campaigns], exclude: [] },
   ].map((test) => ({
     extends: true,
     test: { ...test, globalSetup: "test/support/build.ts", exclude: [...test.exclude, ...excluded] },

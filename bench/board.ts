@@ -2,7 +2,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
-import { levels } from "../src/tools/board/index.ts";
+import { levels } from "../src/course/levels/index.ts";
 import { playbackHtml } from "../src/figures/playback/html.ts";
 import { player } from "../src/figures/player/index.ts";
 import { committeeRun, propose, steadyNetwork } from "../src/course/scenarios/index.ts";

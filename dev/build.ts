@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { existsSync, globSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { parts as productParts } from "./parts.ts";
 import { root } from "./places.ts";
 
 /** A part of the build. It is out of date if its sources are not those that it was built from. */
@@ -15,8 +16,8 @@ interface Part {
 
 const vite = "node_modules/vite/bin/vite.js build --logLevel warn";
 
-/** No page may import these: see oxlint.config.ts. */
-const neverInPages = ["src/programs/{cli,cluster,site,workshop,lab/server}/**"];
+/** No page may import these: see parts.ts. */
+const neverInPages = ["src/{cli,cluster,site,workshop,lab/server,*/commands}/**"];
 
 const parts = {
   core: { sources: ["dev/core.ts", "src/engine/check/assembly/*.ts"], commands: ["dev/core.ts"] },
@@ -24,7 +25,7 @@ const parts = {
     sources: [
       "tsconfig*.json",
       "rolldown.config.ts",
-      "dev/{licences,side-effects}.ts",
+      "dev/{licences,parts,places,side-effects}.ts",
       "src/**/*.{ts,js,json}",
     ],
     except: ["src/lab/client/**"],
@@ -37,7 +38,7 @@ const parts = {
   page: {
     sources: [
       "vite.config.ts",
-      "dev/{licences,side-effects}.ts",
+      "dev/{licences,parts,places,side-effects}.ts",
       "LICENSE",
       "src/**/*.*",
       "docs/glossary.md",
@@ -46,11 +47,7 @@ const parts = {
     commands: [vite],
   },
   player: {
-    sources: [
-      "{dev,src/platform/files}/licences.ts",
-      "dev/side-effects.ts",
-      "src/{text,protocols,engine,course,programs/lab}/**/*.{ts,tsx,css}",
-    ],
+    sources: ["{dev,src/platform/files}/licences.ts", "dev/{parts,side-effects}.ts", "src/**/*.{ts,tsx,css}"],
     except: neverInPages,
     commands: ["player", "board", "levels", "knob"].map(
       (mode) => `${vite} --config src/lab/client/player/vite.config.ts --mode ${mode}`,
@@ -106,12 +103,13 @@ function digestOf({ sources, except = [] }: Part): string {
 /** A module whose source is gone must not be found by a program that still names it. */
 function removeOrphans(): void {
   const exclude = ["dist/lab/{page,player,board,levels,knob}/**", "dist/kernel/declarations/**"];
-  const built = "dist/{api,text,protocols,engine,course,notebook,programs}/**/*.{js,d.ts}";
+  const built = `dist/{${Object.keys(productParts).join()}}/**/*.{js,d.ts}`;
   for (const file of globSync(built, { cwd: root, exclude })) {
     const source = join(root, file.replace("dist", "src").replace(/\.(?:js|d\.ts)$/, ""));
     if (!existsSync(`${source}.ts`) && !existsSync(`${source}.js`)) rmSync(join(root, file));
   }
-  for (const folder of ["chunks", "libraries", "beside", "node_modules"])
+  // The last two are folders of version 0.5.0.
+  for (const folder of ["chunks", "libraries", "beside", "node_modules", "notebook", "programs"])
     rmSync(join(root, "dist", folder), { recursive: true, force: true });
 }
 

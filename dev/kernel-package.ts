@@ -3,10 +3,16 @@ import { cpSync, existsSync, globSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseSync } from "oxc-parser";
 import { build } from "./build.ts";
-import { root } from "./places.ts";
+import { formerEntries, root } from "./places.ts";
 
 /** The kernel finds some of its files by their paths while it runs, so all of them count as imported. */
-const entries = ["dist/kernel/**/*.js", "dist/kernel/commands/kernel-bin.js"];
+const entries = [
+  "dist/kernel/**/*.js",
+  ...Object.keys(formerEntries).filter((file) => file.includes("kernel")),
+];
+
+/** The package has only those modules of these folders that the others import. */
+const exclude = ["dist/kernel/{ipynb,commands}/**"];
 
 /** What no module imports. */
 const others = [
@@ -37,10 +43,10 @@ function importsOf(file: string): readonly string[] {
 
 /** @param folder gets `dist` and the license; its package.json and README are in the repository. */
 export function fillKernelPackage(folder: string): void {
-  const modules = new Set(globSync(entries, { cwd: root }));
+  const modules = new Set(globSync(entries, { cwd: root, exclude }));
   for (const file of modules) for (const imported of importsOf(file)) modules.add(imported);
   rmSync(join(folder, "dist"), { recursive: true, force: true });
-  for (const file of [...modules, ...globSync(others, { cwd: root })])
+  for (const file of [...modules, ...globSync(others, { cwd: root, exclude })])
     cpSync(join(root, file), join(folder, file), { recursive: true });
 }
 

@@ -1,10 +1,12 @@
 import { relative } from "node:path";
+import { isPure } from "./parts.ts";
 
 const sources = `${import.meta.dirname}/../src`;
 
-/** The pure layers (except the matcher, which registers itself with Vitest), and the index files of `notebook`. */
-const withoutSideEffects =
-  /^(?:api|text|protocols|engine|course)\/(?!vitest)|^notebook\/.*\/(?:index|browser)\.ts$/;
+/** The pure code (except the matcher, which registers itself with Vitest), and the index files of `platform` and `kernel`. */
+const hasNoSideEffects = (path: string): boolean =>
+  /^api\/(?!vitest)|^(?:platform|kernel)\/.*\/(?:index|browser)\.ts$/.test(path) ||
+  (isPure(path) && !path.startsWith("tools/vitest/"));
 
 /**
  * Tells the bundlers which modules have no side effects when they are loaded, so that an import through an index file
@@ -12,5 +14,5 @@ const withoutSideEffects =
  */
 export const treeshake = {
   moduleSideEffects: (id: string): false | undefined =>
-    withoutSideEffects.test(relative(sources, id).replaceAll("\\", "/")) ? false : undefined,
+    hasNoSideEffects(relative(sources, id).replaceAll("\\", "/")) ? false : undefined,
 };

@@ -1,15 +1,16 @@
 // Times one verdict in a process of its own, so that no code is warm: node one.ts CHECKOUT MODEL SECONDS
-import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import type * as Verify from "../../src/tools/verify/index.ts";
 import { plantedBugs } from "../../test/engine/mutants/own-protocols/bank.ts";
 import { brokenModels, correctModels, largeModels } from "../../test/engine/mutants/plain/models.ts";
+import { sourceIn } from "../release.ts";
 import { unseenModels } from "./unseen.ts";
 
 const [checkout, name, limit] = process.argv.slice(2) as [string, string, string];
-const { verify, modelNamed } = (await import(
-  pathToFileURL(join(checkout, "src/tools/verify/index.ts")).href
-)) as typeof Verify;
+const { verify, modelNamed } = await sourceIn<typeof Verify>(
+  checkout,
+  "tools/verify/index.ts",
+  "course/verify/index.ts",
+);
 const plain: Readonly<Record<string, () => Promise<Verify.AnyModel>>> = {
   ...unseenModels,
   ...correctModels,

@@ -7,6 +7,7 @@ import type * as scenarios from "../../src/course/scenarios/index.ts";
 import { milliseconds } from "../../src/protocols/core/index.ts";
 import { launchBrowser } from "../../test/support/browser.ts";
 import { painted, ProcessorTime } from "../lab/processor-time.ts";
+import { sourceIn } from "../release.ts";
 import { sized } from "../size.ts";
 import type { Wait } from "./judging.ts";
 
@@ -15,11 +16,17 @@ import type { Wait } from "./judging.ts";
  * frame. The duel of 200 ms is the longest run that the judge shows.
  */
 export const playerStep: Wait = async (checkout, work) => {
-  const load = async <T>(file: string) =>
-    (await import(pathToFileURL(join(checkout, "src/course", file)).href)) as T;
-  const { bmcDuel } = await load<typeof scenarios>("scenarios/index.ts");
-  const { player } = await load<typeof players>("player/index.ts");
-  const { playbackHtml } = await load<typeof html>("figures/playback/html.ts");
+  const { bmcDuel } = await sourceIn<typeof scenarios>(checkout, "course/scenarios/index.ts");
+  const { player } = await sourceIn<typeof players>(
+    checkout,
+    "figures/player/index.ts",
+    "course/player/index.ts",
+  );
+  const { playbackHtml } = await sourceIn<typeof html>(
+    checkout,
+    "figures/playback/html.ts",
+    "course/figures/playback/html.ts",
+  );
   const { playback } = player(bmcDuel.run({ untilTime: milliseconds(sized(200, 20)), trace: "full" }), {
     title: "A duel",
   });

@@ -15,7 +15,7 @@ it.each([
 
 it.each([
   [
-    "the [planted bugs](../test/mutants/README.md#score)",
+    "the [planted bugs](../test/engine/mutants/README.md#score)",
     "the planted bugs (`test/engine/mutants/README.md` in the repository)",
   ],
   ["see [build.ts](../dev/build.ts)", "see `dev/build.ts` in the repository"],

@@ -1,37 +1,55 @@
-import { globSync } from "node:fs";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { expect, it } from "vitest";
+import { partsAndSuites } from "../../../dev/parts.ts";
 import { root } from "../../../dev/places.ts";
-import { affectedBy, slowTests } from "./affected.ts";
-import { table } from "./table.ts";
+import { affectedBy, partOf } from "./affected.ts";
+
+const everything = Object.keys(partsAndSuites);
+
+function runs(file: string, test: string): boolean {
+  expect(existsSync(join(root, test)), test).toBe(true);
+  const { parts, tests } = affectedBy(file);
+  return parts.includes(partOf(test)!) || tests.includes(test);
+}
+
+it("a change to a part runs that part and those that use it", () => {
+  expect(affectedBy("src/site/plan.ts").parts).toEqual([
+    "site",
+    "workshop",
+    "cli",
+    "docs",
+    "released",
+    "dev",
+  ]);
+});
 
 it.each([
-  ["docs/alarms.md", "docs/alarms", "docs/checker"],
+  ["src/grader/reports/gradebooks.ts", "released/e2e/outputs.slow", "engine/check/symmetry.slow"],
+  ["src/kernel/host/server.ts", "lessons/08-fast-paxos.slow", "protocols/raft/exhaustive.slow"],
+  ["src/lab/client/lesson/find-bar.tsx", "lab/e2e/local/page.slow", "grader/e2e/grade.slow"],
+  // The grader's pages embed the player.
+  ["src/lab/client/player/player.tsx", "grader/e2e/pages.slow", "grader/class.slow"],
+  // A test of a lower part borrows from a higher one.
+  ["src/tools/verify/verify.ts", "protocols/paxos-commit.slow", "kernel/e2e/stdin.slow"],
+  // Solutions import the entry points.
+  ["src/api/core.ts", "grader/solutions.slow", "kernel/e2e/stdin.slow"],
+  ["docs/alarms.md", "docs/alarms.slow", "lab/e2e/local/page.slow"],
   // Only a helper of this test reads the page.
-  ["docs/kernel.md", "e2e/kernel/charts", "e2e/kernel/stdin"],
-  ["notebooks/08-fast-paxos.ipynb", "notebook/lessons/08-fast-paxos", "notebook/lessons/04-duels"],
-  ["src/lab/client/lesson/find-bar.tsx", "e2e/lab/page", "e2e/grader/grade"],
-  ["src/grader/reports/gradebooks.ts", "e2e/released/outputs", "e2e/lab/page"],
-  ["test/grader/hostile/walls.slow.test.ts", "hostile/walls", "hostile/escaped"],
-  [".github/workflows/check.yml", "dev/workflows", "e2e/dev"],
+  ["docs/kernel.md", "kernel/e2e/charts.slow", "kernel/e2e/stdin.slow"],
+  ["docs/glossary.md", "lab/e2e/local/page.slow", "judge/core/bank.slow"],
+  ["notebooks/08-fast-paxos.ipynb", "course/listings/harness.slow", "judge/core/bank.slow"],
+  ["exercises/acceptor/README.md", "judge/core/rules.slow", "tools/verify/verify.slow"],
+  ["test/grader/hostile/walls.slow.test.ts", "grader/hostile/walls.slow", "grader/hostile/escaped.slow"],
+  ["test/engine/check/random-model.ts", "tools/board/choices.integration", "lab/e2e/local/page.slow"],
+  [".github/workflows/check.yml", "dev/workflows.slow", "lab/e2e/local/page.slow"],
 ])("a change to %s runs %s, but not %s", (file, affected, unaffected) => {
-  const pair = [affected, unaffected].map((name) => `test/${name}.slow.test.ts`);
-  expect(slowTests).toEqual(expect.arrayContaining(pair));
-  expect(affectedBy(file)!.filter((test) => pair.includes(test))).toEqual([pair[0]]);
+  expect([affected, unaffected].map((name) => runs(file, `test/${name}.test.ts`))).toEqual([true, false]);
 });
 
-it.each([
-  "package.json",
-  "src/protocols/raft/index.ts",
-  "src/judge/submission/read.ts",
-  "test/support/folders.ts",
-  "exercises/acceptor/README.md",
-  "docs/example-course/course.yaml",
-  "a new folder/file.ts",
-])("a change to %s runs everything", (file) => {
-  expect(affectedBy(file)).toBeNull();
-});
-
-it.each(table)("the row for $changed names files and tests that exist", ({ changed, tests }) => {
-  expect(globSync(changed, { cwd: root })).not.toEqual([]);
-  expect(tests.filter((start) => !slowTests.some((test) => test.startsWith(`test/${start}`)))).toEqual([]);
-});
+it.each(["package.json", "dev/build.ts", "test/support/folders.ts", "a new folder/file.ts"])(
+  "a change to %s runs everything",
+  (file) => {
+    expect(affectedBy(file).parts).toEqual(everything);
+  },
+);

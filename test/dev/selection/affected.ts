@@ -1,35 +1,58 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
+import { partsAndSuites, usableBy } from "../../../dev/parts.ts";
 import { root } from "../../../dev/places.ts";
 import { kindOf, testFiles } from "../../support/kinds.ts";
-import { table } from "./table.ts";
+import { loadedBy } from "./imports.ts";
 
-export const slowTests = testFiles().filter((file) => kindOf(file) === "slow");
+const names = Object.keys(partsAndSuites);
 
-/** The slow tests that a change to this file can affect, or null if the table does not know the file. */
-export function affectedBy(file: string): readonly string[] | null {
-  const row = table.find(({ changed }) => posix.matchesGlob(file, changed));
-  if (row === undefined) return null;
-  const words = row.mention?.(file);
-  return slowTests.filter(
-    (test) =>
-      test === file ||
-      row.tests.some((start) => test.startsWith(`test/${start}`)) ||
-      (words !== undefined && mentions(test, words)),
+const tests = testFiles().filter((file) => kindOf(file) !== "campaign");
+
+/** The part or suite that a file belongs to. The build, the configuration and the tests' shared helpers belong to none. */
+export function partOf(file: string): string | undefined {
+  const [top, folder = ""] = file.split("/");
+  const isCode = (top === "src" || top === "test") && !file.endsWith("/README.md");
+  if (isCode) return names.find((name) => name === folder && (name !== "support" || isTest(file)));
+  return names.find((name) =>
+    partsAndSuites[name]!.files?.some((pattern) => posix.matchesGlob(file, pattern)),
   );
 }
 
-/** Searches a test and the helpers that it imports. */
-function mentions(test: string, words: string): boolean {
-  const files = new Set([test]);
-  for (const file of files) {
-    const text = readFileSync(join(root, file), "utf8");
-    if (text.includes(words)) return true;
-    for (const [, specifier] of text.matchAll(/^import (?!type )[^";]*"(\.[^"]+)";$/gm)) {
-      const helper = posix.join(posix.dirname(file), specifier!);
-      // An import may also be a part of a program in a string.
-      if (helper.startsWith("test/") && existsSync(join(root, helper))) files.add(helper);
-    }
-  }
-  return false;
+const isTest = (file: string): boolean => file.endsWith(".test.ts");
+
+export interface Affected {
+  /** The parts and suites whose tests all run. */
+  readonly parts: readonly string[];
+  /** Single tests besides. */
+  readonly tests: readonly string[];
 }
+
+/** What a change to a file can affect: its part, the parts that use that one, and any other test that reaches the file. */
+export function affectedBy(file: string): Affected {
+  const part = partOf(file);
+  if (part === undefined) return { parts: names, tests: [] };
+  // The judge hands the entry points to solutions, although it comes before them.
+  const parts = isTest(file)
+    ? []
+    : file.startsWith("test/")
+      ? [part]
+      : usersOf(part === "api" ? "judge" : part);
+  return { parts, tests: tests.filter((test) => !parts.includes(partOf(test)!) && reaches(test, file)) };
+}
+
+const usersOf = (part: string): readonly string[] => names.filter((name) => usableBy(name).has(part));
+
+function reaches(test: string, file: string): boolean {
+  const loaded = loadedBy(test);
+  if (loaded.has(file)) return true;
+  // Exported pages and reports embed the lab's player and board.
+  if (file.startsWith("src/lab/client/")) return loaded.has("test/support/browser.ts");
+  if (/^(?:src|test)\//.test(file)) return false;
+  // A test reads lessons, exercises and pages by their paths, which it often computes.
+  const folder = file.startsWith("docs/") ? file.split("/").slice(0, 2).join("/") : file.split("/")[0]!;
+  return [...loaded].some((one) => one.startsWith("test/") && textOf(one).includes(folder));
+}
+
+const textOf = (file: string): string =>
+  existsSync(join(root, file)) ? readFileSync(join(root, file), "utf8") : "";

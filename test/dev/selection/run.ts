@@ -1,9 +1,9 @@
 // npm run test:changed [-- COMMIT]
 import { root } from "../../../dev/places.ts";
-import { runInstead } from "../../../src/platform/runtime/index.ts";
 import { formatCount } from "../../../src/text/index.ts";
-import { affectedBy } from "./affected.ts";
+import { affectedBy, partOf } from "./affected.ts";
 import { changedFiles } from "./files.ts";
+import { runTests } from "./vitest.ts";
 
 function readChanges([since, ...others]: readonly string[]): readonly string[] {
   try {
@@ -17,17 +17,21 @@ function readChanges([since, ...others]: readonly string[]): readonly string[] {
   }
 }
 
-const selections = readChanges(process.argv.slice(2)).map((file) => {
-  const tests = affectedBy(file);
-  console.log(
-    `${file}: ${tests === null ? "not in the table, so all slow tests" : formatCount(tests.length, "slow test file")}`,
-  );
-  return tests;
-});
-if (selections.length === 0) console.log("Nothing has changed, so only the quick tests run.");
+const changed = readChanges(process.argv.slice(2));
+const affected = changed.map(affectedBy);
+const parts = [...new Set(affected.flatMap((one) => one.parts))];
+const tests = [...new Set(affected.flatMap((one) => one.tests))].filter(
+  (test) => !parts.includes(partOf(test)!),
+);
 
-// The first filter selects the quick tests, and a slow test runs because it is named: see ../kinds.ts.
-const args = selections.every((tests) => tests !== null)
-  ? ["--mode", "solution", ".test.ts", ...new Set(selections.flat())]
-  : ["--mode", "all"];
-process.exitCode = await runInstead(process.execPath, ["dev/launch.js", "vitest", "run", ...args]);
+for (const [part, files] of Map.groupBy(changed, partOf))
+  console.log(
+    `Changed in ${part ?? "what all parts share"}: ${files[0]}${files.length > 1 ? ` and ${files.length - 1} more` : ""}`,
+  );
+
+if (parts.length + tests.length === 0)
+  console.log("Nothing has changed that a quick or slow test depends on.");
+else {
+  console.log(`Testing ${[...parts, formatCount(tests.length, "single file")].join(", ")}.`);
+  process.exitCode = await runTests({ parts, tests });
+}

@@ -18,8 +18,8 @@ const filesMatching = (...patterns: string[]): string[] =>
 const isInCompat = (path: string): boolean => path.startsWith(join(root, "src/api/compat", sep));
 
 describe("entry points", () => {
-  it("are exactly the files of src/api outside compat", () => {
-    const files = filesMatching("src/api/**/*.ts").filter((file) => !isInCompat(file));
+  it("are exactly the files of src/api outside compat and deprecated", () => {
+    const files = filesMatching("src/api/*.ts", "src/api/!(compat|deprecated)/**/*.ts");
     expect([...entryFiles.values()].toSorted()).toEqual(files.toSorted());
   });
 

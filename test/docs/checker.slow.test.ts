@@ -17,7 +17,7 @@ import { boardPlayback } from "../../src/tools/board/playback.ts";
 import { runOf } from "../../src/tools/board/run.ts";
 import { displayOf } from "../../src/figures/index.ts";
 import { explorer, messageSetExplorer } from "../../src/engine/check/index.ts";
-import { verifyExitCode } from "../../src/platform/command/exit-codes.ts";
+import { verifyExitCode } from "../../src/tools/commands/exit-codes.ts";
 import { inTurn } from "../support/turns.ts";
 
 const page = await readFile(new URL("../../docs/checker.md", import.meta.url), "utf8");

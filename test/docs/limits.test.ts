@@ -24,39 +24,40 @@ it("docs/limits.md states the size limit of every kind of file", () => {
 /** The modules that may read without `readBytes` and its relatives in src/platform/files, by the reason. */
 const exceptions: Readonly<Record<string, readonly string[]>> = {
   "They implement the limits.": [
-    "notebook/files/read-sync.ts",
-    "notebook/files/yaml/document.ts",
-    "programs/grader/intake/archives.ts",
+    "platform/files/read-sync.ts",
+    "platform/files/yaml/document.ts",
+    "grader/intake/archives.ts",
   ],
   "They read only files of this package and its dependencies.": [
-    "course/figures/mime.ts",
-    "notebook/files/licences.ts",
-    "notebook/ipynb/html/figures.ts",
-    "notebook/kernel/service/join-declarations.ts",
-    "notebook/kernel/service/project.ts",
-    "notebook/kernel/worker/display/libraries.ts",
-    "notebook/runtime/fallback-node.js",
-    "notebook/runtime/installation.ts",
-    "programs/cli/grade/pack.ts",
-    "programs/cli/grade/semester.ts",
-    "programs/cli/new/run.ts",
-    "programs/lab/server/pages.ts",
-    "programs/site/client-files.ts",
-    "programs/site/index.ts",
+    "figures/mime.ts",
+    "platform/files/licences.ts",
+    "kernel/ipynb/html/figures.ts",
+    "kernel/service/join-declarations.ts",
+    "kernel/service/project.ts",
+    "kernel/worker/display/libraries.ts",
+    "platform/runtime/fallback-node.js",
+    "platform/runtime/installation.ts",
+    "grader/commands/grade/pack.ts",
+    "grader/commands/grade/semester.ts",
+    "judge/commands/new/run.ts",
+    "tools/commands/new/run.ts",
+    "lab/server/pages.ts",
+    "site/client-files.ts",
+    "site/index.ts",
   ],
   "They read only what the operating system, or the same run of the program, has written.": [
-    "notebook/kernel/ipc.ts",
-    "programs/cluster/node/journal.ts",
-    "programs/cluster/watchdog.ts",
-    "programs/grader/isolation.ts",
-    "programs/grader/linux/child.ts",
-    "programs/grader/linux/spawner-process.ts",
+    "kernel/ipc.ts",
+    "cluster/node/journal.ts",
+    "cluster/watchdog.ts",
+    "grader/isolation.ts",
+    "grader/linux/child.ts",
+    "grader/linux/spawner-process.ts",
   ],
   "They are APIs with which a cell reads what it likes, as any program may.": [
-    "notebook/kernel/worker/compatibility/deno/files.ts",
-    "notebook/kernel/worker/compatibility/deno/index.ts",
-    "notebook/kernel/worker/compatibility/deno/jupyter.ts",
-    "notebook/kernel/worker/standard-input.ts",
+    "kernel/worker/compatibility/deno/files.ts",
+    "kernel/worker/compatibility/deno/index.ts",
+    "kernel/worker/compatibility/deno/jupyter.ts",
+    "kernel/worker/standard-input.ts",
   ],
 };
 
@@ -71,6 +72,6 @@ it("only the exempt modules read a file, YAML or standard input without a limit"
     path.replaceAll("\\", "/"),
   );
   const unlimited = modules.filter((path) => readsWithoutLimit(textOf(`src/${path}`)));
-  expect(unlimited).toContain("notebook/files/read-sync.ts");
+  expect(unlimited).toContain("platform/files/read-sync.ts");
   expect(unlimited.filter((path) => !Object.values(exceptions).flat().includes(path))).toEqual([]);
 });

@@ -132,17 +132,17 @@ describe("docs/workshop.md", () => {
   });
 });
 
-describe("the pages of the layers of src", () => {
-  const layers = readdirSync(join(root, "src"));
+describe("the pages of the parts of src", () => {
+  const parts = readdirSync(join(root, "src"));
 
-  it.each(layers)("src/%s/README.md has a row for every folder that is not a protocol", (layer) => {
-    const has = (name: string, file: string): boolean => existsSync(join(root, "src", layer, name, file));
+  it.each(parts)("src/%s/README.md has a row for every folder that is not a protocol", (part) => {
+    const has = (name: string, file: string): boolean => existsSync(join(root, "src", part, name, file));
     const isProtocol = (name: string): boolean =>
       name !== "core" && (has(name, "vocabulary.ts") || has(name, "model.ts"));
-    const folders = readdirSync(join(root, "src", layer), { withFileTypes: true })
+    const folders = readdirSync(join(root, "src", part), { withFileTypes: true })
       .filter((one) => one.isDirectory() && !isProtocol(one.name))
       .map(({ name }) => name);
-    const text = page(`src/${layer}/README.md`);
+    const [text = ""] = /^\| folder \|.*(?:\n\|.*)*/m.exec(page(`src/${part}/README.md`)) ?? [];
     const rows = [...text.matchAll(/^\| `([\w-]+)` \|/gm)].map(([, name]) => String(name));
     expect(rows.toSorted(byName)).toEqual(folders.toSorted(byName));
   });

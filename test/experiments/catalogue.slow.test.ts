@@ -2,7 +2,7 @@ import { readdirSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { catalogue, sweepHere } from "../../src/experiments/sweeps/index.ts";
 import { validateExperiment } from "../../src/experiments/sweeps/plan.ts";
-import { figureOf } from "../../src/figures/index.ts";
+import { figureOf } from "../../src/experiments/charts/index.ts";
 
 const folder = new URL("../../src/experiments/catalogue/", import.meta.url);
 

@@ -1,7 +1,11 @@
 import { describe, expect, it } from "vitest";
-import { explore, type Model } from "../../src/engine/check/index.ts";
+import { explore } from "../../src/engine/check/index.ts";
+import type { Model } from "../../src/protocols/core/index.ts";
 import type { TwoPhaseCommit } from "../../src/protocols/two-phase-commit/index.ts";
-import { duelModel, electionModel, modelNamed, playIn } from "../../src/tools/verify/index.ts";
+import { playIn } from "../../src/tools/verify/index.ts";
+import { duelModel } from "../../src/protocols/single-decree/index.ts";
+import { electionModel } from "../../src/protocols/raft/index.ts";
+import { modelNamed } from "../../src/protocols/models.ts";
 
 describe("two Paxos proposers", () => {
   it("livelock with ever higher ballots if their timeouts are too short", () => {

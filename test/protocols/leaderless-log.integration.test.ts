@@ -1,12 +1,19 @@
 import { describe, expect, it } from "vitest";
-import { itemsFrom, majority, milliseconds, nodes } from "../../src/protocols/core/index.ts";
+import {
+  itemsFrom,
+  majority,
+  milliseconds,
+  nodes,
+  at,
+  type Scheduled,
+} from "../../src/protocols/core/index.ts";
 import {
   soundBatching,
   type Batching,
   leaderlessLog,
   type LeaderlessLog,
 } from "../../src/protocols/leaderless-log/index.ts";
-import { at, simulate, type Scheduled } from "../../src/engine/sim/index.ts";
+import { simulate } from "../../src/engine/sim/index.ts";
 
 const ask = (time: number, client: number, node = 0): Scheduled<LeaderlessLog> =>
   at(milliseconds(time), { kind: "request", node, request: { kind: "ask", client, number: 0 } });

@@ -1,5 +1,4 @@
-import { at, calmNetwork, type Network } from "../../src/engine/sim/index.ts";
-import { milliseconds, type NodeId, type StateMachine, type Time } from "../../src/protocols/core/index.ts";
+import { type NodeId, type StateMachine, type Time, at } from "../../src/protocols/core/index.ts";
 
 /** Commands are letters, and the state of the service is the text that they make. */
 export const letters: StateMachine<string, string, string> = {
@@ -18,12 +17,6 @@ export const clientCommand = (letter: string) => ({
 /** For a model: the letters a, b, c, each asked for at one of these nodes. */
 export const lettersAt = (askedAt: readonly number[]) =>
   askedAt.map((node, client) => ({ node, command: "abc"[client]! }));
-
-/** Each message takes 2 ms. */
-export const steadyNetwork: Network = {
-  ...calmNetwork,
-  latency: { kind: "constant", latency: milliseconds(2) },
-};
 
 /** At this time, the client of the letter asks this node for it. */
 export const askAt = (time: Time, node: NodeId, letter: string) =>

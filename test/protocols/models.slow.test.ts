@@ -1,5 +1,6 @@
 import { it } from "vitest";
-import { modelNamed, type Settings } from "../../src/tools/verify/index.ts";
+import { modelNamed } from "../../src/protocols/models.ts";
+import type { Settings } from "../../src/protocols/core/index.ts";
 import { expectHolds } from "./explored.ts";
 
 /** Smaller than usual: docs/checker.md has the numbers for what `paxoslab verify NAME` goes through. */

@@ -1,8 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { asStorms, paxosCommitModel, type PaxosCommitBounds } from "../../src/tools/verify/index.ts";
+import { asStorms } from "../../src/tools/verify/index.ts";
 import { swarm } from "../../src/engine/sim/index.ts";
 import type { Effect, Protocol } from "../../src/protocols/core/index.ts";
-import type { PaxosCommit } from "../../src/protocols/paxos-commit/index.ts";
+import {
+  type PaxosCommit,
+  paxosCommitModel,
+  type PaxosCommitBounds,
+} from "../../src/protocols/paxos-commit/index.ts";
 import { Logbook, sends } from "./conformance/sightings.ts";
 import { expectBroken, expectHolds } from "./explored.ts";
 

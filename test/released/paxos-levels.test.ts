@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { levelNumbered, runOf } from "../../src/tools/board/index.ts";
+import { runOf } from "../../src/tools/board/index.ts";
+import { levelNumbered } from "../../src/course/levels/index.ts";
 import { take } from "../../src/tools/board/run.ts";
 import { isWithin, successors } from "../../src/engine/check/index.ts";
 import { createRandom, dataKey } from "../../src/protocols/core/index.ts";

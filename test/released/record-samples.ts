@@ -58,13 +58,13 @@ export async function recordSamples(release: string, root: string, folder: strin
   const sourceOf = async <Module>(path: string) =>
     (await import(pathToFileURL(join(root, "src", path)).href)) as Module;
 
-  const { handInFile } = await sourceOf<typeof HandIn>("programs/grader/intake/hand-in.ts");
+  const { handInFile } = await sourceOf<typeof HandIn>("grader/intake/hand-in.ts");
   const text = readFileSync(join(folder, "class/Asha_Rao/acceptor.ts"), "utf8");
   const handedIn = handInFile({ slug: "acceptor", text, student: "Asha Rao" }, { points: 13, of: 13 });
   mkdirSync(join(folder, "hand-in"));
   writeFileSync(join(folder, "hand-in", handedIn.name), handedIn.text);
 
-  const { catalogue, loadExercise } = await sourceOf<typeof Judge>("course/judge/index.ts");
+  const { catalogue, loadExercise } = await sourceOf<typeof Judge>("judge/core/index.ts");
   const checks = catalogue.map(async ({ slug }) => [
     slug,
     (await loadExercise(slug)).cases.map(({ name }) => name),

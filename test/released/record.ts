@@ -8,7 +8,7 @@
  * Samples that exist are kept. Without a folder, it only records what the sources give for calls that have no result yet.
  */
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -109,9 +109,7 @@ if (folder !== undefined) {
   recordDeclarations(release, declarationsOf(root));
   const scratch = mkdtempSync(join(tmpdir(), "release-"));
   recordOutputs(release, await observeOutputs(root, scratch));
-  // Earlier releases lack several of the formats.
-  const hasAllFormats = existsSync(join(root, "src/tools/board"));
-  if (hasAllFormats && !hasSamples(release)) await recordSamples(release, root, scratch);
+  if (!hasSamples(release)) await recordSamples(release, root, scratch);
   rmSync(scratch, { recursive: true });
 }
 process.exit();

@@ -5,12 +5,12 @@ import { root } from "../../dev/places.ts";
 
 /** What tests use of `dist`, by their path. The first line that fits counts. The page takes longest by far. */
 const needs: readonly (readonly [RegExp, readonly PartName[]])[] = [
-  [/^test\/e2e\/package\/kernel/, ["programs"]],
+  [/^test\/cli\/e2e\/package\/kernel/, ["programs"]],
   [
-    /^test\/e2e\/(?:cli|cluster|experiment|grader|jupyter|kernel|learn|run|verify)\//,
-    ["programs", "player", "exercises"],
+    /^test\/(?:cli\/e2e\/package|jupyter\/e2e\/jupyterlab|(?:lab|site|workshop|released|dev)\/e2e)\b/,
+    allParts,
   ],
-  [/^test\/e2e\//, allParts],
+  [/\/e2e\//, ["programs", "player", "exercises"]],
   [/\.(?:slow|campaign)\.test\.ts$/, ["programs", "player", "exercises"]],
   [/./, ["exercises"]],
 ];

@@ -1,14 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import {
-  Adviser,
-  choicesIn,
-  deliver,
-  levels,
-  replayCorrectly,
-  runOf,
-} from "../../../src/tools/board/index.ts";
+import { Adviser, choicesIn, deliver, replayCorrectly, runOf } from "../../../src/tools/board/index.ts";
+import { levels } from "../../../src/course/levels/index.ts";
 import { hasNoEffect, scriptOf, take } from "../../../src/tools/board/run.ts";
 import { playIn } from "../../../src/tools/verify/index.ts";
 import { enabledActions, explore, type Model } from "../../../src/engine/check/index.ts";

@@ -1,5 +1,6 @@
 import { beforeAll, describe, expect, test } from "vitest";
-import { levels, metersOf, runOf } from "../../../src/tools/board/index.ts";
+import { metersOf, runOf } from "../../../src/tools/board/index.ts";
+import { levels } from "../../../src/course/levels/index.ts";
 import { refusalIn } from "../../../src/tools/board/playback.ts";
 import { nameIn } from "../../../src/figures/words.ts";
 import { isFaultyState } from "../../../src/protocols/byzantine/index.ts";

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { levels } from "../../../src/tools/board/index.ts";
+import { levels } from "../../../src/course/levels/index.ts";
 import { explore, faultsOf } from "../../../src/engine/check/index.ts";
 import { inTurn } from "../../support/turns.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { levelNumbered } from "../../../src/tools/board/index.ts";
+import { levelNumbered } from "../../../src/course/levels/index.ts";
 import { ClassSource, type ProcessClass } from "../../../src/course/listings/class-source.ts";
 import { DurablePaxos, Paxos } from "../../../src/course/listings/program.ts";
 import { protocolOf } from "../../../src/protocols/core/index.ts";

@@ -17,7 +17,7 @@ import { bmcReadIndex } from "../../../src/api/deprecated/scenarios/raft/read-in
 import { strangerScene } from "../../../src/api/deprecated/scenarios/raft/scenes.ts";
 import { milliseconds, seconds, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import { playbackOf } from "../../../src/figures/player/player.ts";
-import type { Scene } from "../../../src/course/scenarios/scene.ts";
+import type { Scene } from "../../../src/figures/scene/index.ts";
 import { choicesIn } from "./support.ts";
 
 const asInThePaper = { see: { disk: logOnDisk, event: logEventIn }, speech: raftLogTerms, words: String };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import type { Playback } from "../../../src/figures/player/index.ts";
+import type { Playback, Scene } from "../../../src/figures/player/index.ts";
 import { playbackOf } from "../../../src/figures/player/player.ts";
 import {
   firstChangeScene,
@@ -22,7 +22,6 @@ import {
 import { brokenVersionScene } from "../../../src/api/deprecated/systems/service-mesh.ts";
 import { twoOfThreeScene } from "../../../src/course/systems/stream-layer/index.ts";
 import type { ProtocolTypes } from "../../../src/protocols/core/index.ts";
-import type { Scene } from "../../../src/course/scenarios/scene.ts";
 import { spaceTime } from "../../../src/figures/index.ts";
 
 /** What comes of each choice: the verdicts at the end of all runs that begin with it. */

@@ -1,6 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { assigned } from "../../../src/course/systems/swarm/index.ts";
-import { splitWorkerMoments as moments, splitWorker } from "../../../src/api/systems/swarm.ts";
+import {
+  assigned,
+  splitWorkerMoments as moments,
+  splitWorker,
+} from "../../../src/course/systems/swarm/index.ts";
 import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 
 describe("Docker Swarm", () => {

@@ -10,7 +10,7 @@ import {
 } from "../../../src/engine/check/index.ts";
 import { majority } from "../../../src/protocols/core/index.ts";
 import { singleDecree, type SingleDecree } from "../../../src/protocols/single-decree/index.ts";
-import { registerPaxos } from "../../../src/tools/verify/index.ts";
+import { registerPaxos } from "../../../src/protocols/register-paxos/index.ts";
 
 describe("explore reports the limit that ended it, with partial results", () => {
   test.each([

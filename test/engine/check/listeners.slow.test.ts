@@ -10,8 +10,8 @@ import {
   singleDecree,
   type Roles,
   type SingleDecree,
+  singleDecreeSafety,
 } from "../../../src/protocols/single-decree/index.ts";
-import { singleDecreeSafety } from "../../../src/course/scenarios/index.ts";
 
 type V = SingleDecree<string>;
 

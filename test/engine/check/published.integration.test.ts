@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { explore } from "../../../src/engine/check/index.ts";
 import { exploreMessageSet } from "../../../src/api/deprecated/check.ts";
-import { messageSetPaxos, registerPaxos } from "../../../src/tools/verify/index.ts";
+import { messageSetPaxos } from "../../../src/protocols/message-set-paxos/index.ts";
+import { registerPaxos } from "../../../src/protocols/register-paxos/index.ts";
 
 /** Stateright's examples/paxos.rs, `check 2`; its depth counts the initial state, as TLC's does. */
 test("registerPaxos with two clients has the published 16,668 states", () => {

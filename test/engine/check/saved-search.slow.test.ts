@@ -9,7 +9,7 @@ import {
 } from "../../../src/engine/check/index.ts";
 import { isWithin } from "../../../src/engine/check/reference/actions.ts";
 import type { ProtocolTypes } from "../../../src/protocols/core/index.ts";
-import { separateRoles } from "../../../src/tools/verify/index.ts";
+import { separateRoles } from "../../../src/protocols/single-decree/index.ts";
 import { always } from "../../support/always.ts";
 import { neverDecides, pinger } from "./pinger.ts";
 import { randomModel, withListener } from "./random-model.ts";

@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { registerPaxos } from "../../../src/tools/verify/index.ts";
+import { registerPaxos } from "../../../src/protocols/register-paxos/index.ts";
 import { explore, initialOutcome, ModelFault, type Model } from "../../../src/engine/check/index.ts";
 import { isWithin } from "../../../src/engine/check/reference/actions.ts";
 import type { Property, ProtocolTypes } from "../../../src/protocols/core/index.ts";

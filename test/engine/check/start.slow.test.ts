@@ -1,6 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { minimise, modelNamed, playIn, verify, walk } from "../../../src/tools/verify/index.ts";
+import { minimise, playIn, verify, walk } from "../../../src/tools/verify/index.ts";
+import { modelNamed } from "../../../src/protocols/models.ts";
 import {
   enabledActions,
   explore,

@@ -13,7 +13,8 @@ import {
 import { isWithin } from "../../../src/engine/check/reference/actions.ts";
 import { naiveExplorer } from "./naive.ts";
 import type { ProtocolTypes } from "../../../src/protocols/core/index.ts";
-import { registerPaxos, separateRoles } from "../../../src/tools/verify/index.ts";
+import { registerPaxos } from "../../../src/protocols/register-paxos/index.ts";
+import { separateRoles } from "../../../src/protocols/single-decree/index.ts";
 import { always, moreExamples } from "../../support/always.ts";
 import { randomModel, withListener } from "./random-model.ts";
 

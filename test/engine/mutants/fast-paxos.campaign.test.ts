@@ -7,8 +7,10 @@ import {
   type Configuration,
   type FastQuorums,
   type Report,
+  fastPaxosModel,
+  type FastBounds,
 } from "../../../src/protocols/fast-paxos/index.ts";
-import { counterexample, fastPaxosModel, type FastBounds } from "../../../src/tools/verify/index.ts";
+import { counterexample } from "../../../src/tools/verify/index.ts";
 import { nodes } from "../../../src/protocols/core/index.ts";
 
 /** Fast Paxos with one thing done otherwise, and the small world that shows what comes of it. */

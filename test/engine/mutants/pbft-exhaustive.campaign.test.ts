@@ -1,8 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { explore } from "../../../src/engine/check/index.ts";
 import type { Group } from "../../../src/protocols/byzantine/index.ts";
-import { soundRules, type Rules, type AnyVote } from "../../../src/protocols/pbft/index.ts";
-import { pbftAmongLiars, type AmongLiars } from "../../../src/course/scenarios/index.ts";
+import {
+  soundRules,
+  type Rules,
+  type AnyVote,
+  pbftAmongLiars,
+  type AmongLiars,
+} from "../../../src/protocols/pbft/index.ts";
 
 const sound = soundRules<string>();
 

@@ -12,7 +12,7 @@ import {
   sweepDistribution,
   sweepLines,
   sweepTable,
-} from "../../../src/figures/index.ts";
+} from "../../../src/experiments/charts/index.ts";
 import { sweepStrip } from "../../../src/api/figures.ts";
 
 /** It takes `size × work` ms, and one more or less; nothing ever finishes with a work of 9. */

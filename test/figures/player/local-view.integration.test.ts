@@ -2,7 +2,6 @@ import { expect, it } from "vitest";
 import {
   committeeRun,
   crash,
-  propose,
   restart,
   separate,
   steadyNetwork,
@@ -11,7 +10,7 @@ import { localPlayback, localView } from "../../../src/figures/player/local-view
 import { player } from "../../../src/figures/player/index.ts";
 import { originOf, type Run, type StepTaken } from "../../../src/engine/sim/index.ts";
 import { createRandom, milliseconds, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
-import { singleDecreePhrases } from "../../../src/protocols/single-decree/index.ts";
+import { singleDecreePhrases, propose } from "../../../src/protocols/single-decree/index.ts";
 
 const kurla = 1;
 

@@ -3,7 +3,6 @@ import { player, type Move, type Playback } from "../../../src/figures/player/in
 import {
   committeeRun,
   crash,
-  propose,
   reconnect,
   separate,
   steadyNetwork,
@@ -13,13 +12,14 @@ import { bmcMeeting } from "../../../src/api/deprecated/scenarios/paxos/meeting.
 import { simulate } from "../../../src/engine/sim/index.ts";
 import { lying, withFaulty } from "../../../src/protocols/byzantine/index.ts";
 import { paxosLies } from "../../../src/api/deprecated/protocols/byzantine.ts";
-import { families, modelNamed } from "../../../src/tools/verify/index.ts";
+import { families, modelNamed } from "../../../src/protocols/models.ts";
 import { majority, milliseconds, nodes } from "../../../src/protocols/core/index.ts";
 import {
   singleDecree,
   singleDecreePhrases,
   type Roles,
   type SingleDecree,
+  propose,
 } from "../../../src/protocols/single-decree/index.ts";
 import { stubborn } from "../../course/scenarios/support.ts";
 

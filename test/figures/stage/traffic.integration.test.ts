@@ -2,12 +2,12 @@ import { expect, test } from "vitest";
 import type { Playback } from "../../../src/figures/index.ts";
 import { itemsAt, opensOnDiagram, rowsAt } from "../../../src/figures/stage/index.ts";
 import { counterexamplePlaybackOf, player } from "../../../src/figures/player/index.ts";
-import { committeeRun, propose, steadyNetwork } from "../../../src/course/scenarios/index.ts";
+import { committeeRun, steadyNetwork } from "../../../src/course/scenarios/index.ts";
 import { playIn } from "../../../src/tools/verify/index.ts";
 import { enabledActions, type Model } from "../../../src/engine/check/index.ts";
 import { runOf, scriptOf, take } from "../../../src/tools/board/run.ts";
 import { createRandom } from "../../../src/protocols/core/index.ts";
-import { singleDecreeModel, type SingleDecree } from "../../../src/protocols/single-decree/index.ts";
+import { singleDecreeModel, type SingleDecree, propose } from "../../../src/protocols/single-decree/index.ts";
 
 const movesOf = ({ situations }: Playback) => situations.flatMap(({ moves }) => moves);
 

@@ -1,4 +1,5 @@
 import {
+  at,
   majority,
   milliseconds,
   minutes,
@@ -8,13 +9,18 @@ import {
 } from "../../../src/protocols/core/index.ts";
 import { singleDecree, type SingleDecree } from "../../../src/protocols/single-decree/index.ts";
 import { simulate, type Network, type Run, type Scheduled } from "../../../src/engine/sim/index.ts";
-import { outage, partition, pause, resume, submit } from "../../../src/course/scenarios/schedule.ts";
 
 export const drains = "₹500 crore";
 const rival = "₹350 crore";
 
-export const propose = (node: NodeId, value: string, at = 0): Scheduled<SingleDecree<string>> =>
-  submit(node, { kind: "propose", value }, at);
+export const propose = (node: NodeId, value: string, time = 0): Scheduled<SingleDecree<string>> =>
+  at(time, { kind: "request", node, request: { kind: "propose", value } });
+
+/** A partition that heals. */
+const partition = (label: string, groups: readonly (readonly NodeId[])[], from: number, until: number) => [
+  at(from, { kind: "partition", label, groups }),
+  at(until, { kind: "heal", label }),
+];
 
 const wardNetwork: Network = {
   latency: { kind: "log-normal", median: milliseconds(12), sigma: 0.4 },
@@ -64,9 +70,10 @@ export const troubled = () =>
       propose(0, drains),
       propose(2, rival, milliseconds(20)),
       ...partition("Bandra cut off", [[0], [1, 2, 3, 4]], milliseconds(30), milliseconds(160)),
-      ...outage(3, milliseconds(60), milliseconds(140)),
-      pause(1, milliseconds(70)),
-      resume(1, milliseconds(110)),
+      at(milliseconds(60), { kind: "crash", node: 3 }),
+      at(milliseconds(140), { kind: "restart", node: 3, disk: "kept" }),
+      at(milliseconds(70), { kind: "pause", node: 1 }),
+      at(milliseconds(110), { kind: "resume", node: 1 }),
     ],
   });
 

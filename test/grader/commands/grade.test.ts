@@ -1,7 +1,8 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
-import { parseSeed, parseShard } from "../../../src/platform/command/arguments.ts";
+import { parseSeed } from "../../../src/grader/commands/grade.ts";
+import { parseShard } from "../../../src/platform/command/index.ts";
 import type { GradeFlags } from "../../../src/grader/commands/grade/deliver.ts";
 import { grade } from "../../../src/grader/commands/grade/run.ts";
 import { init } from "../../../src/grader/commands/grade/init.ts";

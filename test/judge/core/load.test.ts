@@ -22,24 +22,24 @@ async function loadedBy(program: string): Promise<readonly string[]> {
 
 /** The exercises of which a module is loaded. */
 const exercisesAmong = (paths: readonly string[]): readonly string[] => [
-  ...new Set(paths.flatMap((path) => /^course\/judge\/exercises\/([^/]+)\//.exec(path)?.[1] ?? [])),
+  ...new Set(paths.flatMap((path) => /^judge\/exercises\/([^/]+)\//.exec(path)?.[1] ?? [])),
 ];
 
 describe("lazy loading of exercises", () => {
   it("loadExercise imports only the requested exercise and part of the library", async () => {
     const paths = await loadedBy(`
-      const { loadExercise } = await import("./src/course/judge/index.ts");
+      const { loadExercise } = await import("./src/judge/core/index.ts");
       await loadExercise("quorum");`);
     expect(exercisesAmong(paths)).toEqual(["quorum"]);
     expect(paths.length).toBeLessThan(430);
   });
 
   it("importing paxoslab/study loads no exercise", async () => {
-    const paths = await loadedBy(`await import("./src/programs/study/index.ts");`);
+    const paths = await loadedBy(`await import("./src/judge/study/index.ts");`);
     expect(exercisesAmong(paths)).toEqual([]);
     // It would bring fast-check with it.
-    expect(paths).not.toContain("course/judge/generated.ts");
-    expect(paths).toContain("course/judge/catalogue.ts");
+    expect(paths).not.toContain("judge/core/generated.ts");
+    expect(paths).toContain("judge/core/catalogue.ts");
   });
 
   it("loadedExercise throws for an unknown exercise", () => {

@@ -28,7 +28,7 @@ function rulesOf({ port, harm }: Pick<AnyExercise, "port" | "harm">): readonly s
   ];
 }
 
-const folder = join(import.meta.dirname, "styles");
+const folder = join(import.meta.dirname, "../styles");
 const written = readdirSync(folder).flatMap((slug) =>
   readdirSync(join(folder, slug)).map((file) => ({ slug, file })),
 );

@@ -17,7 +17,7 @@ import { exercises } from "../core/all-exercises.ts";
 import { lessonFunctions } from "./cells.ts";
 
 async function judged(slug: string, functions: Readonly<Record<string, unknown>>): Promise<FunctionVerdict> {
-  const right = (await import(`../../../../solutions/${slug}/${slug}.ts`)) as object;
+  const right = (await import(`../../../solutions/${slug}/${slug}.ts`)) as object;
   return judgeFunctions(await loadExercise(slug), right, functions as OwnFunctions, 1);
 }
 

@@ -122,10 +122,10 @@ function drawingOf(output: Output): Drawing | null {
 export const playerLook = ((): string => {
   const folder = join(import.meta.dirname, "../../../src");
   const patterns = [
-    "programs/lab/client/player/*.{ts,tsx,css}",
-    "programs/lab/client/stage/stage.{tsx,css}",
-    "course/figures/stage/*.ts",
-    "course/figures/space-time/{by-steps,svg}.ts",
+    "lab/client/player/*.{ts,tsx,css}",
+    "lab/client/stage/stage.{tsx,css}",
+    "figures/stage/*.ts",
+    "figures/space-time/{by-steps,svg}.ts",
   ];
   const files = patterns
     .flatMap((pattern) => globSync(pattern, { cwd: folder }).toSorted())

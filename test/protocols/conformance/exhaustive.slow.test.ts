@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
-import { explore, vacuous, type Model } from "../../../src/engine/check/index.ts";
-import { flexible, majority, nodes } from "../../../src/protocols/core/index.ts";
+import { explore, vacuous } from "../../../src/engine/check/index.ts";
+import { flexible, majority, nodes, type Model } from "../../../src/protocols/core/index.ts";
 import type { TwoPhaseCommit } from "../../../src/protocols/two-phase-commit/index.ts";
-import { modelNamed } from "../../../src/tools/verify/index.ts";
+import { modelNamed } from "../../../src/protocols/models.ts";
 import { grid, paxosWorld, second, distinguishedLearnerWorld, testWorlds } from "./paxos-worlds.ts";
 
 // Those with a third ballot are in exhaustive.campaign.test.ts.

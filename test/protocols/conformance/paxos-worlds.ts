@@ -1,5 +1,4 @@
 import { it } from "vitest";
-import type { Constraint, Model, NetworkModel, Sometimes } from "../../../src/engine/check/index.ts";
 import {
   compareBallots,
   explicit,
@@ -8,6 +7,10 @@ import {
   type Ballot,
   type NodeId,
   type QuorumSystem,
+  type Constraint,
+  type Model,
+  type NetworkModel,
+  type Sometimes,
 } from "../../../src/protocols/core/index.ts";
 import { singleDecree, type SingleDecree } from "../../../src/protocols/single-decree/index.ts";
 import { expectHolds } from "../explored.ts";

@@ -1,11 +1,12 @@
 import { expect, it } from "vitest";
-import { drawStorm, type Scheduled, type Storm } from "../../../src/engine/sim/index.ts";
+import { drawStorm, type Storm } from "../../../src/engine/sim/index.ts";
 import {
   milliseconds,
   nodes,
   type NodeId,
   type Random,
   type Time,
+  type Scheduled,
 } from "../../../src/protocols/core/index.ts";
 import type { KeyValueOperation } from "../../../src/protocols/properties/index.ts";
 import { mapCandidate, type MapCandidate, type MapOptions, type MapRaft } from "./raft-candidate.ts";

@@ -1,6 +1,12 @@
 import { leaseFaults } from "../../../src/api/deprecated/scenarios/reads/fault-run.ts";
-import { drawStorm, type Scheduled, type Storm } from "../../../src/engine/sim/index.ts";
-import { milliseconds, type NodeId, type Random, type Time } from "../../../src/protocols/core/index.ts";
+import { drawStorm, type Storm } from "../../../src/engine/sim/index.ts";
+import {
+  milliseconds,
+  type NodeId,
+  type Random,
+  type Time,
+  type Scheduled,
+} from "../../../src/protocols/core/index.ts";
 import type { Execute, Read } from "../../../src/protocols/multi-paxos/index.ts";
 import type { KeyValueOperation } from "../../../src/protocols/properties/index.ts";
 import { mapCandidate, type MapCandidate, type MapOptions, type MapPaxos } from "./multi-paxos-candidate.ts";

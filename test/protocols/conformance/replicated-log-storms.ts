@@ -5,12 +5,12 @@ import {
   type Random,
   type Time,
   type ProtocolTypes,
+  type Scheduled,
 } from "../../../src/protocols/core/index.ts";
 import {
   drawStorm,
   unreliableNetwork,
   type Network,
-  type Scheduled,
   type Storm,
   type StormProfile,
 } from "../../../src/engine/sim/index.ts";

@@ -1,13 +1,14 @@
 import { describe, expect, expectTypeOf, test } from "vitest";
 import { player } from "../../../src/figures/player/index.ts";
 import { steadyNetwork } from "../../../src/course/scenarios/index.ts";
-import { at, simulate } from "../../../src/engine/sim/index.ts";
+import { simulate } from "../../../src/engine/sim/index.ts";
 import {
   milliseconds,
   Process,
   protocolOf,
   type NodeId,
   type ProcessTypes,
+  at,
 } from "../../../src/protocols/core/index.ts";
 
 class Tally extends Process<Tally, { total: number }> {

@@ -1,8 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { explore } from "../../../src/engine/check/index.ts";
 import { nodes } from "../../../src/protocols/core/index.ts";
-import { fastExplicit, fastFlexible, fastPaxosQuorums } from "../../../src/protocols/fast-paxos/index.ts";
-import { fastPaxosModel, modelNamed } from "../../../src/tools/verify/index.ts";
+import {
+  fastExplicit,
+  fastFlexible,
+  fastPaxosQuorums,
+  fastPaxosModel,
+} from "../../../src/protocols/fast-paxos/index.ts";
+import { modelNamed } from "../../../src/protocols/models.ts";
 
 describe("Fast Paxos under bounded model checking", () => {
   /** All 93,006 states are `paxoslab verify fast-paxos --nodes 5`, in some ten seconds. */

@@ -1,5 +1,5 @@
 import { it } from "vitest";
-import { hotStuffModel, type HotStuffBounds } from "../../../src/tools/verify/index.ts";
+import { hotStuffModel, type HotStuffBounds } from "../../../src/protocols/hotstuff/index.ts";
 import { expectBroken, expectHolds } from "../explored.ts";
 import { twoPhases } from "./two-phases.ts";
 

@@ -1,15 +1,15 @@
 import { describe, expect, it } from "vitest";
 import { Meter } from "../../../src/engine/monitoring/index.ts";
-import { at, simulate, tell, type Scheduled } from "../../../src/engine/sim/index.ts";
+import { simulate, tell } from "../../../src/engine/sim/index.ts";
 import { byzantineGroup } from "../../../src/protocols/byzantine/index.ts";
-import { milliseconds, type Time } from "../../../src/protocols/core/index.ts";
+import { milliseconds, type Time, at, type Scheduled } from "../../../src/protocols/core/index.ts";
 import {
   hotStuff,
   hotStuffMonitoring,
   hotStuffPhrases,
   type HotStuff,
 } from "../../../src/protocols/hotstuff/index.ts";
-import { steadyNetwork } from "../letters.ts";
+import { steadyNetwork } from "../network.ts";
 
 type Letters = HotStuff<readonly string[], string, string>;
 

@@ -1,6 +1,5 @@
-import { multiPaxosModel, type LogBounds } from "../../../src/tools/verify/index.ts";
-import type { Model } from "../../../src/engine/check/index.ts";
-import type { Ballot, Protocol } from "../../../src/protocols/core/index.ts";
+import { multiPaxosModel, type LogBounds } from "../../../src/protocols/multi-paxos/index.ts";
+import type { Ballot, Protocol, Model } from "../../../src/protocols/core/index.ts";
 import { lettersAt } from "../letters.ts";
 import { lettersOn, type Letters } from "./letters.ts";
 

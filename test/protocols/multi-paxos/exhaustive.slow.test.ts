@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { oneAcceptorModel, shortLogModel } from "../../../src/tools/verify/index.ts";
+import { oneAcceptorModel } from "../../../src/protocols/single-decree/index.ts";
 import { explore } from "../../../src/engine/check/index.ts";
-import { noOp } from "../../../src/protocols/multi-paxos/index.ts";
+import { noOp, shortLogModel } from "../../../src/protocols/multi-paxos/index.ts";
 import { expectHolds } from "../explored.ts";
 import { bounded, type Bounds } from "./bounded.ts";
 

@@ -1,8 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { multiPaxosModel } from "../../../src/tools/verify/index.ts";
-import { explore, type Model } from "../../../src/engine/check/index.ts";
-import { majority } from "../../../src/protocols/core/index.ts";
-import type { Configuration } from "../../../src/protocols/multi-paxos/index.ts";
+import { explore } from "../../../src/engine/check/index.ts";
+import { majority, type Model } from "../../../src/protocols/core/index.ts";
+import { type Configuration, multiPaxosModel } from "../../../src/protocols/multi-paxos/index.ts";
 import { expectBroken, expectHolds } from "../explored.ts";
 import { lettersAt } from "../letters.ts";
 import { ballot, lettersOn, type Letters } from "./letters.ts";

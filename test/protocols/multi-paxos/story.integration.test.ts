@@ -1,11 +1,13 @@
 import { describe, expect, it } from "vitest";
-import { at, simulate, tell, type Run, type Scheduled } from "../../../src/engine/sim/index.ts";
+import { simulate, tell, type Run } from "../../../src/engine/sim/index.ts";
 import {
   itemsFrom,
   majority,
   milliseconds,
   seconds,
   type NodeId,
+  at,
+  type Scheduled,
 } from "../../../src/protocols/core/index.ts";
 import {
   directly,
@@ -15,7 +17,8 @@ import {
   type Membership,
   type Read,
 } from "../../../src/protocols/multi-paxos/index.ts";
-import { askAt, steadyNetwork } from "../letters.ts";
+import { askAt } from "../letters.ts";
+import { steadyNetwork } from "../network.ts";
 import { lettersOn, type Letters } from "./letters.ts";
 
 const request = (time: number, node: number, client: number, sequence: number): Scheduled<Letters> =>

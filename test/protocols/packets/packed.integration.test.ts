@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { packed, type Packed } from "../../../src/protocols/packets/index.ts";
-import { at, simulate, type Run, type Scheduled, type Setup } from "../../../src/engine/sim/index.ts";
+import { simulate, type Run, type Setup } from "../../../src/engine/sim/index.ts";
+import { at, type Scheduled } from "../../../src/protocols/core/index.ts";
 import { persist, puppet, send, setTimer, type Puppet, type PuppetEffect } from "../../engine/sim/puppet.ts";
 
 type InPackets = Packed<Puppet>;

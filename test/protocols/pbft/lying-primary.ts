@@ -1,4 +1,4 @@
-import { pbftModel } from "../../../src/tools/verify/index.ts";
+import { pbftModel } from "../../../src/protocols/pbft/index.ts";
 import { expectHolds } from "../explored.ts";
 
 const wards = ["Bandra", "Kurla", "Andheri", "Dadar"];

@@ -1,8 +1,6 @@
 import { withInitialDisks } from "../../../src/course/scenarios/index.ts";
-import { raftModel } from "../../../src/tools/verify/index.ts";
-import type { Model } from "../../../src/engine/check/index.ts";
-import type { NodeId, Protocol } from "../../../src/protocols/core/index.ts";
-import { raftSafety, type PersistentState } from "../../../src/protocols/raft/index.ts";
+import type { NodeId, Protocol, Model } from "../../../src/protocols/core/index.ts";
+import { raftSafety, type PersistentState, raftModel } from "../../../src/protocols/raft/index.ts";
 import { lettersAt } from "../letters.ts";
 import { lettersOn, type LetterRules, type Letters } from "./letters.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { explore, type Model } from "../../../src/engine/check/index.ts";
-import { at, simulate } from "../../../src/engine/sim/index.ts";
-import { milliseconds, type NodeId } from "../../../src/protocols/core/index.ts";
+import { explore } from "../../../src/engine/check/index.ts";
+import { simulate } from "../../../src/engine/sim/index.ts";
+import { milliseconds, type NodeId, type Model, at } from "../../../src/protocols/core/index.ts";
 import { freshReads } from "../../../src/protocols/raft/index.ts";
 import { expectHolds } from "../explored.ts";
 import { askAt } from "../letters.ts";

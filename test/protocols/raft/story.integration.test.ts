@@ -1,8 +1,9 @@
 import { describe, expect, it } from "vitest";
-import { at, simulate, tell, type Scheduled } from "../../../src/engine/sim/index.ts";
-import { milliseconds, nodes, seconds } from "../../../src/protocols/core/index.ts";
+import { simulate, tell } from "../../../src/engine/sim/index.ts";
+import { milliseconds, nodes, seconds, at, type Scheduled } from "../../../src/protocols/core/index.ts";
 import { lastIndex, raftPhrases } from "../../../src/protocols/raft/index.ts";
-import { askAt, steadyNetwork } from "../letters.ts";
+import { askAt } from "../letters.ts";
+import { steadyNetwork } from "../network.ts";
 import { lettersOn, type LetterRules, type Letters } from "./letters.ts";
 
 const three = ["Andheri", "Bandra", "Colaba"];

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
-import { explore, type Model } from "../../../src/engine/check/index.ts";
-import { at, calmNetwork, simulate, type Run } from "../../../src/engine/sim/index.ts";
-import { milliseconds, type Protocol } from "../../../src/protocols/core/index.ts";
+import { explore } from "../../../src/engine/check/index.ts";
+import { calmNetwork, simulate, type Run } from "../../../src/engine/sim/index.ts";
+import { milliseconds, type Protocol, type Model, at } from "../../../src/protocols/core/index.ts";
 import { expectHolds } from "../explored.ts";
 import { askAt, clientCommand } from "../letters.ts";
 import { bounded } from "./bounded.ts";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { majority, milliseconds, nodes, seconds } from "../../../src/protocols/core/index.ts";
+import { majority, milliseconds, nodes, seconds, type Scheduled } from "../../../src/protocols/core/index.ts";
 import { commandsIn, multiPaxos, type MultiPaxos } from "../../../src/protocols/multi-paxos/index.ts";
 import {
   wardLedger,
@@ -7,7 +7,7 @@ import {
   type LedgerResult,
   type LedgerState,
 } from "../../../src/protocols/services/index.ts";
-import { simulate, type Scheduled } from "../../../src/engine/sim/index.ts";
+import { simulate } from "../../../src/engine/sim/index.ts";
 
 type V = MultiPaxos<LedgerState, LedgerCommand, LedgerResult>;
 

@@ -1,7 +1,6 @@
 import { describe, it } from "vitest";
-import { replicationModel } from "../../../src/tools/verify/index.ts";
-import type { Model } from "../../../src/engine/check/index.ts";
-import { emptyArray, type Protocol } from "../../../src/protocols/core/index.ts";
+import { replicationModel } from "../../../src/protocols/viewstamped-replication/index.ts";
+import { emptyArray, type Protocol, type Model } from "../../../src/protocols/core/index.ts";
 import { expectBroken, expectHolds } from "../explored.ts";
 import { lettersAt } from "../letters.ts";
 import { lettersAmong, type Letters } from "./letters.ts";

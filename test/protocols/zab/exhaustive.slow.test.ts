@@ -1,8 +1,13 @@
 import { describe, it } from "vitest";
-import { zabModel, type ZabBounds } from "../../../src/tools/verify/index.ts";
-import type { Model } from "../../../src/engine/check/index.ts";
-import { itemsFrom } from "../../../src/protocols/core/index.ts";
-import { compareZxids, zab, type Rules, type Zab } from "../../../src/protocols/zab/index.ts";
+import { itemsFrom, type Model } from "../../../src/protocols/core/index.ts";
+import {
+  compareZxids,
+  zab,
+  type Rules,
+  type Zab,
+  zabModel,
+  type ZabBounds,
+} from "../../../src/protocols/zab/index.ts";
 import { expectBroken, expectHolds } from "../explored.ts";
 import { letters, lettersAt } from "../letters.ts";
 

@@ -34,7 +34,9 @@ const folderOf = (file: string): string => /^(?:test\/)?[^/]+(?=\/)/.exec(file)?
 
 /** What a file does outside its tests can be the expensive part, as when a hook runs a whole lesson. */
 function partsOf({ file, seconds, tests }: FileCost, folder: string): FileCost["tests"] {
-  const short = file.replace(`${folder}/`, "").replace(/(?:\.slow|\.campaign)?\.test\.\w+$/, "");
+  const short = file
+    .replace(`${folder}/`, "")
+    .replace(/(?:\.integration|\.slow|\.campaign)?\.test\.\w+$/, "");
   return [...tests, { name: "(imports and hooks)", seconds: seconds - sum(tests) }].map((part) => ({
     name: `${short}: ${part.name.replaceAll(/\s+/g, " ")}`,
     seconds: part.seconds,

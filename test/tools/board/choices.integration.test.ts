@@ -5,12 +5,10 @@ import {
   boardPlayback,
   choicesIn,
   deliver,
-  level,
-  levels,
-  levelNumbered,
   possibleMoves,
   runOf,
 } from "../../../src/tools/board/index.ts";
+import { level, levels, levelNumbered } from "../../../src/course/levels/index.ts";
 import { take } from "../../../src/tools/board/run.ts";
 import { enabledActions } from "../../../src/engine/check/index.ts";
 import { always } from "../../support/always.ts";

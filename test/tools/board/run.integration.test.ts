@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { levelNumbered, runOf } from "../../../src/tools/board/index.ts";
+import { runOf } from "../../../src/tools/board/index.ts";
+import { levelNumbered } from "../../../src/course/levels/index.ts";
 import { scriptOf } from "../../../src/tools/board/run.ts";
 import { createRandom } from "../../../src/protocols/core/index.ts";
 import { randomGame } from "./random-games.ts";

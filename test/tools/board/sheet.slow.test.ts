@@ -6,13 +6,13 @@ import {
   choicesIn,
   deliver,
   disksIn,
-  levelNumbered,
   offersIn,
   runOf,
   take,
   withPointer,
   type BoardItem,
 } from "../../../src/tools/board/index.ts";
+import { levelNumbered } from "../../../src/course/levels/index.ts";
 import { describeSheet } from "../../../src/figures/sheet/index.ts";
 import { describeBrokenRules } from "../../../src/figures/sheet/words.ts";
 import { createRandom, type ProtocolTypes, type Script } from "../../../src/protocols/core/index.ts";

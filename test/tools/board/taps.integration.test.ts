@@ -1,11 +1,6 @@
 import { expect, test } from "vitest";
-import {
-  captionOf,
-  firstTaps,
-  levelNumbered,
-  replayCorrectly,
-  tapsIn,
-} from "../../../src/tools/board/index.ts";
+import { captionOf, firstTaps, replayCorrectly, tapsIn } from "../../../src/tools/board/index.ts";
+import { levelNumbered } from "../../../src/course/levels/index.ts";
 import { play, solutions } from "../../course/levels/solutions.ts";
 
 const { model, bug } = await levelNumbered(4).load();

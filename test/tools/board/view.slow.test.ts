@@ -4,11 +4,11 @@ import {
   choicesIn,
   deliver,
   layOutBoard,
-  levels,
   offersIn,
   runOf,
   take,
 } from "../../../src/tools/board/index.ts";
+import { levels } from "../../../src/course/levels/index.ts";
 import { drawFrame, placeItems, type Places, type Rect } from "../../../src/figures/stage/index.ts";
 import { createRandom, type ProtocolTypes, type Script } from "../../../src/protocols/core/index.ts";
 import { inTurn } from "../../support/turns.ts";

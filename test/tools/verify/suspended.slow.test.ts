@@ -10,7 +10,7 @@ const source = (path: string): string => JSON.stringify(new URL(`../../../src/${
 /** Runs a check twice. The second time, it suspends itself in the first step that runs under a time limit. */
 const script = `
   import { writeSync } from "node:fs";
-  import { verifyInStages } from ${source("course/verify/index.ts")};
+  import { verifyInStages } from ${source("tools/verify/index.ts")};
   import { forkingLeaderModel } from ${source("protocols/hotstuff/index.ts")};
   Error.stackTraceLimit = Infinity;
   const findings = [];

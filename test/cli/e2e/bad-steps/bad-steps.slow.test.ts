@@ -198,7 +198,7 @@ describe.runIf(process.platform === "linux")(
 
     it("the checker ends if its watchdog cannot start, as in a working directory that has been removed", async () => {
       const cwd = mkdtempSync(join(folderOfTest(), "removed-"));
-      const checker = fork(join(program, "../../study/checker.js"), {
+      const checker = fork(join(program, "../../judge/study/checker.js"), {
         cwd,
         execArgv: [],
         serialization: "advanced",
@@ -207,6 +207,7 @@ describe.runIf(process.platform === "linux")(
       onTestFinished(() => void checker.kill("SIGKILL"));
       checker.send({ prepare: "kv-server" });
       await sleep(4_000);
+      expect(checker.exitCode).toBeNull();
       rmdirSync(cwd);
 
       checker.send({

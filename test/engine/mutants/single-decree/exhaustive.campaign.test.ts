@@ -7,8 +7,9 @@ import {
   type Sometimes,
 } from "../../../../src/engine/check/index.ts";
 import { separateRoles } from "../../../../src/protocols/single-decree/model.ts";
-import { counterexample, familyNamed, resolveSettings } from "../../../../src/tools/verify/index.ts";
-import { compareBallots, type Ballot } from "../../../../src/protocols/core/index.ts";
+import { counterexample } from "../../../../src/tools/verify/index.ts";
+import { familyNamed } from "../../../../src/protocols/models.ts";
+import { compareBallots, type Ballot, resolveSettings } from "../../../../src/protocols/core/index.ts";
 import { refinesVoting } from "../../../../src/api/deprecated/protocols/properties/voting.ts";
 import { systemUnderTest } from "../../../protocols/conformance/consensus.ts";
 import { bank, mutants } from "./bank.ts";

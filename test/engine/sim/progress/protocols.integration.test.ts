@@ -6,6 +6,7 @@ import {
   type NodeId,
   type Protocol,
   type ProtocolTypes,
+  committee,
 } from "../../../../src/protocols/core/index.ts";
 import { byzantineGroup } from "../../../../src/protocols/byzantine/index.ts";
 import { leaderlessLog } from "../../../../src/protocols/leaderless-log/index.ts";
@@ -22,7 +23,7 @@ import { singleDecree } from "../../../../src/protocols/single-decree/index.ts";
 import { twoPhaseCommit } from "../../../../src/protocols/two-phase-commit/index.ts";
 import { viewstampedReplication } from "../../../../src/protocols/viewstamped-replication/index.ts";
 import { zab } from "../../../../src/protocols/zab/index.ts";
-import { committee, openFund, clientRequest, pay } from "../../../../src/course/scenarios/index.ts";
+import { openFund, clientRequest, pay } from "../../../../src/course/scenarios/index.ts";
 import { simulate, type Run } from "../../../../src/engine/sim/index.ts";
 
 /** A protocol, and what a client may ask of it. */

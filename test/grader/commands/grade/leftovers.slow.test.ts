@@ -101,16 +101,18 @@ it.each<[string, Files, number]>([
   ["two solutions with equal points", { "a/learner.ts": half, "b/learner.ts": `${half};` }, 15],
   ["a lesson", { "learner.ts": half, "duels.ipynb": await readFile(lesson) }, 15],
   ["the stub", { "learner.ts": `// TODO: all\n${learner(0)}`, "learner (1).ts": half }, 15],
-  [
-    "the course's files in a clone",
-    {
-      "exercises/learner/learner.ts": `// TODO: more\n${half}`,
-      "exercises/learner/README.md": full,
-      "docs/examples/learner.ts": learner(0),
-      "src/judge/core/index.ts": "x",
-    },
-    15,
-  ],
+  ...["src/course/judge/index.ts", "src/judge/core/index.ts"].map(
+    (judge): [string, Record<string, string>, number] => [
+      `the course's files in a clone that has ${judge}`,
+      {
+        "exercises/learner/learner.ts": `// TODO: more\n${half}`,
+        "exercises/learner/README.md": full,
+        "docs/examples/learner.ts": learner(0),
+        [judge]: "x",
+      },
+      15,
+    ],
+  ),
   ["an earlier version", { "Version 1/learner.ts": learner(0), "Version 2/learner.ts": half }, 15],
 ])("semester does not flag %s", async (_, files, points) => {
   await submit(files);

@@ -8,6 +8,8 @@ import { stubText } from "../../../../src/judge/study/stubs.ts";
 import { kvServerText } from "../../../tools/projects/kv-server-edits.ts";
 import { folderOfSuite } from "../../../support/folders.ts";
 
+const loadReader = async () => import("../../../../src/grader/commands/reader.ts");
+
 const folder = folderOfSuite();
 
 const stub = stubText("ballots");
@@ -18,7 +20,7 @@ async function printed(text: string, name = "ballots.ts", flags: CheckFlags = {}
   await writeFile(file, text);
   const write = vi.spyOn(process.stdout, "write").mockReturnValue(true);
   try {
-    await checkOnce(file, flags, flags.seed !== undefined);
+    await checkOnce(file, flags, loadReader, flags.seed !== undefined);
     return write.mock.calls.map(([chunk]) => String(chunk)).join("");
   } finally {
     write.mockRestore();
@@ -37,7 +39,9 @@ it("paxoslab check explains a stricter judge to a learner who passed an earlier 
 it("paxoslab check explains how to add an unlisted exercise to course.yaml", async () => {
   await mkdir(join(folder, "clocks"));
   await writeFile(join(folder, "clocks/judge.ts"), "");
-  await expect(checkOnce(join(folder, "clocks"), {})).rejects.toThrow('add it to "exercises" in course.yaml');
+  await expect(checkOnce(join(folder, "clocks"), {}, loadReader)).rejects.toThrow(
+    'add it to "exercises" in course.yaml',
+  );
 });
 
 it.each(["Asha Rao - ballots.ts", "raoasha_LATE_5001_901_ballots-1.ts"])(

@@ -118,6 +118,7 @@ describe("the scan for unsupported browser APIs", () => {
     'if (typeof Float16Array === "function") new Float16Array(1)',
     '"requestIdleCallback" in window ? requestIdleCallback(run) : setTimeout(run)',
     "document.startViewTransition?.(run)",
+    "ML(); function ML() {}",
     "const cache = { getOrInsert() {} }; cache.getOrInsert()",
   ])("accepts %s", (code) => expect(apisIn(code)).toEqual([]));
 });

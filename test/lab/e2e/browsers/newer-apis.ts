@@ -48,7 +48,7 @@ export function newerApisIn(code: string): readonly Use[] {
     LogicalExpression: (scope) => void guards.push({ test: scope.left, scope }),
     UnaryExpression: (scope) => void (scope.operator === "typeof" && guards.push({ test: scope, scope })),
     Identifier: (node) => {
-      if (!keys.has(node) && !ownVariables.has(node.name)) note(missingGlobals.get(node.name), node);
+      if (!keys.has(node)) note(missingGlobals.get(node.name), node);
     },
     MemberExpression: (node) => {
       if (!node.computed) keys.add(node.property);
@@ -65,7 +65,8 @@ export function newerApisIn(code: string): readonly Use[] {
 
   return found.flatMap(({ gap, node, isMethod }) => {
     const name = gap.api.split(".").at(-1)!;
-    if (isMethod && ownMethods.has(name)) return [];
+    // A function may be called above its declaration, so this waits until all declarations are known.
+    if (isMethod ? ownMethods.has(name) : ownVariables.has(code.slice(node.start, node.end))) return [];
     const isTested = new RegExp(`\\b${name}\\b`);
     const isGuarded = guards.some(
       ({ test, scope }) =>

@@ -5,7 +5,7 @@ import { pathToFileURL } from "node:url";
 import type { BrowserContextOptions, Locator } from "playwright-core";
 import { assert, beforeEach, expect, onTestFinished, test } from "vitest";
 import { isCopyOf } from "../../../../src/tools/board/taps.ts";
-import { levelNumbered, levels } from "../../../../src/tools/board/index.ts";
+import { levelNumbered, levels } from "../../../../src/course/levels/index.ts";
 import { buttonsFor, play, solutions } from "../../../course/levels/solutions.ts";
 import { inTurn } from "../../../support/turns.ts";
 import { playOn } from "../board.ts";

@@ -49,7 +49,7 @@ async function doTask(lesson: LessonOnPage, cell: LessonCell): Promise<void> {
 async function workThrough(page: Page, slug: string): Promise<void> {
   const lesson = new LessonOnPage(page);
   const { notebook } = written.find((one) => one.slug === slug)!;
-  const answers: readonly EditableCell[] = (await import(`../../notebook/lessons/answers/${slug}.ts`)).cells;
+  const answers: readonly EditableCell[] = (await import(`../../../lessons/answers/${slug}.ts`)).cells;
   await page.locator("[data-drawn=true]").waitFor();
   for (const all of splitIntoSections(lessonCells(prepareForLearners(notebook)))) {
     const cells = all.filter(({ isOutsideLab }) => !isOutsideLab);

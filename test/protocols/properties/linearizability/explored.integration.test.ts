@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { explore, type Model } from "../../../../src/engine/check/index.ts";
+import { explore } from "../../../../src/engine/check/index.ts";
+import type { Model } from "../../../../src/protocols/core/index.ts";
 import {
   linearizability,
   register,
@@ -7,7 +8,7 @@ import {
   type RegisterOperation,
   type RegisterResult,
 } from "../../../../src/protocols/properties/index.ts";
-import { registerPaxos } from "../../../../src/tools/verify/index.ts";
+import { registerPaxos } from "../../../../src/protocols/register-paxos/index.ts";
 
 type RegisterPaxos = ReturnType<typeof registerPaxos> extends Model<infer V> ? V : never;
 

@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, it } from "vitest";
-import { styleOf } from "../../../../src/judge/commands/new/run.ts";
+import { styleOf } from "../../../../src/tools/commands/new/run.ts";
 import { folderOfSuite } from "../../../support/folders.ts";
 
 const folder = folderOfSuite();

@@ -41,7 +41,9 @@ it.each([
   ["notebooks/08-fast-paxos.ipynb", "course/listings/harness.slow", "judge/core/bank.slow"],
   ["exercises/acceptor/README.md", "judge/core/rules.slow", "tools/verify/verify.slow"],
   ["test/grader/hostile/walls.slow.test.ts", "grader/hostile/walls.slow", "grader/hostile/escaped.slow"],
-  ["test/engine/check/random-model.ts", "tools/board/choices.integration", "lab/e2e/local/page.slow"],
+  ["test/engine/check/random-model.ts", "tools/board/choices.integration", "kernel/e2e/stdin.slow"],
+  ["test/lab/e2e/local/fixtures/01-figures.ipynb", "site/e2e/hosts.slow", "grader/class.slow"],
+  ["src/grader/course/course.ts", "judge/e2e/learn.slow", "judge/core/bank.slow"],
   [".github/workflows/check.yml", "dev/workflows.slow", "lab/e2e/local/page.slow"],
 ])("a change to %s runs %s, but not %s", (file, affected, unaffected) => {
   expect([affected, unaffected].map((name) => runs(file, `test/${name}.test.ts`))).toEqual([true, false]);

@@ -19,7 +19,8 @@ export function partOf(file: string): string | undefined {
   );
 }
 
-const isTest = (file: string): boolean => file.endsWith(".test.ts");
+/** The tests in `exercises` do not count, because the judge hands them out to learners. */
+const isTest = (file: string): boolean => file.startsWith("test/") && file.endsWith(".test.ts");
 
 export interface Affected {
   /** The parts and suites whose tests all run. */
@@ -33,11 +34,7 @@ export function affectedBy(file: string): Affected {
   const part = partOf(file);
   if (part === undefined) return { parts: names, tests: [] };
   // The judge hands the entry points to solutions, although it comes before them.
-  const parts = isTest(file)
-    ? []
-    : file.startsWith("test/")
-      ? [part]
-      : usersOf(part === "api" ? "judge" : part);
+  const parts = isTest(file) ? [] : usersOf(part === "api" ? "judge" : part);
   return { parts, tests: tests.filter((test) => !parts.includes(partOf(test)!) && reaches(test, file)) };
 }
 
@@ -46,12 +43,20 @@ const usersOf = (part: string): readonly string[] => names.filter((name) => usab
 function reaches(test: string, file: string): boolean {
   const loaded = loadedBy(test);
   if (loaded.has(file)) return true;
+  const mentions = (words: string): boolean =>
+    [...loaded].some((one) => one.startsWith("test/") && textOf(one).includes(words));
   // Exported pages and reports embed the lab's player and board.
   if (file.startsWith("src/lab/client/")) return loaded.has("test/support/browser.ts");
+  // `check` and `learn` read a course file with the grader's code.
+  if (file.startsWith("src/grader/")) return mentions("--course");
   if (/^(?:src|test)\//.test(file)) return false;
   // A test reads lessons, exercises and pages by their paths, which it often computes.
-  const folder = file.startsWith("docs/") ? file.split("/").slice(0, 2).join("/") : file.split("/")[0]!;
-  return [...loaded].some((one) => one.startsWith("test/") && textOf(one).includes(folder));
+  return mentions(
+    file
+      .split("/")
+      .slice(0, file.startsWith("docs/") ? 2 : 1)
+      .join("/"),
+  );
 }
 
 const textOf = (file: string): string =>

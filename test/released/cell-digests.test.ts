@@ -2,7 +2,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, it } from "vitest";
-import { byCells } from "../../src/jupyter/commands/jupyter/by-cells.ts";
+import { byCells } from "../../src/lab/server/lessons/by-cells.ts";
 import { updateUntouched } from "../../src/judge/study/stubs.ts";
 import { folderOfTest } from "../support/folders.ts";
 import { unpackSamples } from "./samples.ts";

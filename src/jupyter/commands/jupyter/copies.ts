@@ -19,7 +19,7 @@ import type { KernelSpec } from "../../../kernel/client/index.ts";
 import { packageRoot } from "../../../judge/study/package-root.ts";
 import { layOut, linkPackage, updateExercise, updateUntouched } from "../../../judge/study/stubs.ts";
 import { rewriteLinks } from "./manual-links.ts";
-import { byCells } from "./by-cells.ts";
+import { byCells } from "../../../lab/server/lessons/by-cells.ts";
 import { withFigures } from "./figures.ts";
 
 /** The subfolder of the work folder with JupyterLab's copies of the lessons. The lab keeps its own, in another format. */

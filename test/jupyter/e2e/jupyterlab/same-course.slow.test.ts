@@ -3,7 +3,7 @@ import { join } from "node:path";
 import type { Browser, Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { readNotebook, writeNotebook, type Cell } from "../../../../src/kernel/ipynb/index.ts";
-import { byCells } from "../../../../src/jupyter/commands/jupyter/by-cells.ts";
+import { byCells } from "../../../../src/lab/server/lessons/by-cells.ts";
 import { findDependencies } from "../../../../src/lab/shared/needed-cells.ts";
 import { digestOf } from "../../../../src/judge/study/stubs.ts";
 import { solutions } from "../../../course/levels/solutions.ts";

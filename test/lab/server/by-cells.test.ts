@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import { serializeNotebook, type CodeCell, type Notebook } from "../../../../src/kernel/ipynb/index.ts";
-import { byCells } from "../../../../src/jupyter/commands/jupyter/by-cells.ts";
-import { digestOf } from "../../../../src/judge/study/stubs.ts";
+import { serializeNotebook, type CodeCell, type Notebook } from "../../../src/kernel/ipynb/index.ts";
+import { byCells } from "../../../src/lab/server/lessons/by-cells.ts";
+import { digestOf } from "../../../src/judge/study/stubs.ts";
 
 const printed = (text: string) => [{ output_type: "stream", name: "stdout", text } as const];
 

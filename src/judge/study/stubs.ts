@@ -11,7 +11,6 @@ import {
   writeAtomically,
   textDigest,
   withUnixLineEnds,
-  type FileLimit,
 } from "../../platform/files/index.ts";
 import { catalogued, inFormerNames, loadExercise, type PortNames } from "../core/index.ts";
 import { usesFormerNames } from "../submission/source-text.ts";
@@ -118,7 +117,7 @@ export async function isUntouched(slug: string, file: string): Promise<boolean> 
   const isSame =
     existsSync(ofCourse) &&
     withLocalImports(await readText(ofCourse)) === withLocalImports(await readText(file));
-  return isSame || isAsHandedOut(file);
+  return isSame || wasHandedOut(await readText(file), await recordedDigestOf(file));
 }
 
 /** The file of an exercise as it was handed out. */
@@ -163,11 +162,9 @@ export type ExerciseFiles = Readonly<Record<string, string>>;
 /** This file in the learner's folder records the digest of each file as it was handed out. */
 const noteName = ".handed-out.json";
 
-/** Whether the file still matches a version that was handed out. */
-export async function isAsHandedOut(file: string, limit?: FileLimit): Promise<boolean> {
-  const text = await readText(file, limit);
-  return wasHandedOut(text, (await noteIn(dirname(file)))?.[basename(file)]);
-}
+/** The digest of the version of this file that was handed out, if its folder has a record of it. */
+export const recordedDigestOf = async (file: string): Promise<string | undefined> =>
+  (await noteIn(dirname(file)))?.[basename(file)];
 
 /** How to tell whether the learner has edited a kind of file. */
 export interface Comparison {

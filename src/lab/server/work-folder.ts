@@ -14,7 +14,7 @@ import {
 } from "../../platform/files/index.ts";
 import { catalogue } from "../../judge/core/index.ts";
 import { isUntouched, layOut, solutionFile, stubText } from "../../judge/study/index.ts";
-import { isAsHandedOut } from "../../judge/study/stubs.ts";
+import { recordedDigestOf } from "../../judge/study/stubs.ts";
 import { shownPath } from "../../judge/study/folders.ts";
 import type { SolutionFiles, EditTimes } from "../shared/solutions.ts";
 import { HttpError } from "./http.ts";
@@ -30,6 +30,7 @@ import {
   isBackupOf,
 } from "../shared/work-file.ts";
 import { writeNotebook, type Notebook } from "../../kernel/ipynb/index.ts";
+import { isAsHandedOut } from "./lessons/by-cells.ts";
 import { readForPage } from "./lessons/catalogue.ts";
 import { cachedByFile } from "./lessons/file-cache.ts";
 import type { CopyStore } from "../shared/working-copies.ts";
@@ -123,7 +124,8 @@ async function listWorkPaths({ work, exercises }: WorkFolders): Promise<readonly
 
 /** Whether the file is an unmodified stub, or a lesson as JupyterLab was given it. Neither counts as work. */
 async function isUnmodified(path: string, file: string): Promise<boolean> {
-  if (path.startsWith("notebooks/")) return isAsHandedOut(file, limitOf(path));
+  if (path.startsWith("notebooks/"))
+    return isAsHandedOut(await readText(file, limitOf(path)), await recordedDigestOf(file));
   const [, slug] = /^exercises\/([^/]+)\/\1(?:\.test)?\.ts$/.exec(path) ?? [];
   return slug !== undefined && (await isUntouched(slug, file));
 }

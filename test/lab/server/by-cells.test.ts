@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { serializeNotebook, type CodeCell, type Notebook } from "../../../src/kernel/ipynb/index.ts";
-import { byCells } from "../../../src/lab/server/lessons/by-cells.ts";
+import { byCells, isAsHandedOut } from "../../../src/lab/server/lessons/by-cells.ts";
 import { digestOf } from "../../../src/judge/study/stubs.ts";
 
 const printed = (text: string) => [{ output_type: "stream", name: "stdout", text } as const];
@@ -62,3 +62,13 @@ it("new stored results replace the old ones, but not those of the learner's own 
   expect(byCells.stateOf(opened, redrawn, byCells.digestOf(first))).toBe("outdated");
   expect(byCells.stateOf(run, redrawn, byCells.digestOf(first))).toBe("current");
 });
+
+it.each([
+  ["its cells", byCells.digestOf(first), [true, true, false, false, false]],
+  ["the whole file, as in 0.4.0", digestOf(first), [true, false, false, false, false]],
+])(
+  "isAsHandedOut rejects a copy that was run, edited or damaged, by the digest of %s",
+  (_, recorded, expected) => {
+    expect([first, opened, run, next, "{"].map((copy) => isAsHandedOut(copy, recorded))).toEqual(expected);
+  },
+);

@@ -43,10 +43,19 @@ export const byCells: Comparison = {
         ? "outdated"
         : "edited";
     // The learner's own results are worth more than newer pictures.
-    const hasRun = copy.cells.some((cell) => cell.cell_type === "code" && cell.execution_count !== null);
-    return hasRun || isDeepStrictEqual(outputsOf(copy), outputsOf(lesson)) ? "current" : "outdated";
+    return hasRun(copy) || isDeepStrictEqual(outputsOf(copy), outputsOf(lesson)) ? "current" : "outdated";
   },
 };
+
+/** Whether a copy has been neither edited nor run, so that it holds nothing of the learner's. */
+export function isAsHandedOut(copyText: string, recorded: string | undefined): boolean {
+  if (recorded === digestOf(copyText)) return true;
+  const copy = parsed(copyText);
+  return copy !== null && recorded === digestOfCells(copy) && !hasRun(copy);
+}
+
+const hasRun = ({ cells }: Notebook): boolean =>
+  cells.some((cell) => cell.cell_type === "code" && cell.execution_count !== null);
 
 /** Returns null for a damaged copy, which `selectKernel` reports. */
 function parsed(text: string): Notebook | null {

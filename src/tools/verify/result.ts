@@ -1,6 +1,6 @@
 // Formats the verdicts of searches, random walks and message-set specifications.
 import type { Ending, MessageSetReport, Report, Waiting } from "../../engine/check/index.ts";
-import { formatDuration, formatData, type Duration, type ProtocolTypes } from "../../protocols/core/index.ts";
+import { formatData, milliseconds, type Duration, type ProtocolTypes } from "../../protocols/core/index.ts";
 import { formatCount, pluralise } from "../../text/index.ts";
 import { datedLines, storyLines } from "./drawn-run.ts";
 import { formatSeconds, leftToSearch, survivedWalks, walksInWords } from "./effort.ts";
@@ -108,8 +108,9 @@ export function timeNotes<V extends ProtocolTypes>(
   return report.readsClock && outcome.kind === "bound reached" ? frozenClockNotes : [];
 }
 
+/** The lengths are not rounded, because one that misses a multiple by a microsecond would look like a multiple. */
 const offTick = (lengths: readonly Duration[]): string =>
-  `The verdict may depend on the tick: ${lengths.map(formatDuration).join(", ")} ${pluralise(lengths.length, "is not a multiple", "are not multiples")} of it. ` +
+  `The verdict may depend on the tick: ${lengths.map((length) => `${length / milliseconds(1)} ms`).join(", ")} ${pluralise(lengths.length, "is not a multiple", "are not multiples")} of it. ` +
   "Search again with a tick that is half as long.";
 
 const frozenClockWarning =

@@ -165,3 +165,32 @@ describe("a protocol that depends on its clock", () => {
     expect(result.outcome).toEqual({ kind: "held" });
   });
 });
+
+describe("the warning about durations that are not multiples of the tick", () => {
+  /** Node 1 sets a timer for what is left of 100 ms when it hears from node 0. */
+  const lease: Protocol<Shift> = {
+    name: "lease",
+    initial: () => ({ until: 0 }),
+    step(state, input, { now }) {
+      if (input.kind === "request")
+        return { state, effects: [{ kind: "send", to: 1, message: "your turn" }] };
+      if (input.kind !== "message") return { state, effects: [] };
+      const left = milliseconds(100) - now;
+      const timer = { kind: "set-timer", timer: "end", after: { min: left, max: left } } as const;
+      return { state, effects: [{ kind: "decide", decision: "in" }, timer] };
+    },
+  };
+  const time = { tick: milliseconds(10), until: milliseconds(30) };
+
+  it("does not round them to multiples", async () => {
+    expect(resultText(await verify({ ...model(lease), time }))).toContain(
+      "99.999 ms, 89.999 ms, 79.999 ms are not multiples of it",
+    );
+  });
+
+  it("is absent if the minimum delay is a multiple too", async () => {
+    const result = await verify({ ...model(lease), time: { ...time, delay: { min: time.tick } } });
+    expect(result.outcome.kind).toBe("held");
+    expect(resultText(result)).not.toContain("of it");
+  });
+});

@@ -39,10 +39,15 @@ export function compile(source: string, options: CompileOptions): Compiled {
       throw new CellSyntaxError(`The code cannot run: ${conflictProblem}`, source, conflict.offset);
     throw new CellSyntaxError(error.message, source, error.labels[0]?.start ?? 0);
   }
+  // oxc does not let one declaration of a namespace refer to what another exports.
+  const merged = repeatsNamespace.test(source) ? compileWithEsbuild(source, options) : undefined;
+  if (merged) return merged;
   const maps = map ? [map] : [];
   const lowered = lowerDecorators(code);
   return lowered ? { code: lowered.code, maps: [...lowered.maps, ...maps] } : { code, maps };
 }
+
+const repeatsNamespace = /\bnamespace\s+([\w$]+)[^]*\bnamespace\s+\1\s*[.{]/;
 
 /** The options of oxc-transform. */
 export function transformOptions(

@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { notErasable } from "../../support/not-erasable.ts";
 import { sharedSession } from "./session.ts";
 
 /** What TypeScript becomes when it runs; that its types are right is told elsewhere. */
@@ -71,6 +72,10 @@ it("exported declarations in a cell behave like ordinary ones", async () => {
     "export const a = 1; export function b() { return a; } export default class C {}; export { a as z };",
   );
   expect(await resultOf("[a, b(), typeof C]")).toBe("[ 1, 1, 'function' ]");
+});
+
+it("a declaration of a namespace sees what an earlier one in the cell exports", async () => {
+  expect(await resultOf(`${notErasable}majorityOfThree`)).toBe("2");
 });
 
 it("cells support enums, namespaces, parameter properties and abstract classes", async () => {

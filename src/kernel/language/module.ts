@@ -16,6 +16,7 @@ import { exportNameOf, staticSpecifiers, bindingsOf } from "./declarations.ts";
 import { withoutHashbang, parse, type Lang } from "./parse.ts";
 import { unresolvedUses } from "./walk.ts";
 
+export { compile, defaultOptions } from "./compile.ts";
 export { legacyDecorators, usesLegacyDecorators } from "./decorators.ts";
 export { CellSyntaxError } from "./position.ts";
 

@@ -28,7 +28,8 @@ interface LazyModules {
   readonly "worker/tests": typeof tests;
 }
 
-const require = createRequire(import.meta.url);
+// Marked as pure, so that the bundle of `verify --explore`, which runs in a browser, can drop it.
+const require = /* @__PURE__ */ createRequire(import.meta.url);
 
 export function lazyRequire<Path extends keyof LazyModules>(path: Path): LazyModules[Path] {
   return require(`../${path}${extname(import.meta.url)}`) as LazyModules[Path];

@@ -8,6 +8,7 @@ import { languageOf, type ProjectConfigs } from "../project/config.ts";
 import { isModulePackage } from "../project/packages.ts";
 import type { FetchedModule } from "../remote/fetched.ts";
 import { pathOf, scripts } from "../worker/stack.ts";
+import { withInlineSourceMap } from "./compile-file.ts";
 import { lazyRequire } from "./lazy-require.ts";
 import type { TypeExports } from "./type-exports.ts";
 import { isKernelCode, kernelFolders } from "./own-code.ts";
@@ -170,21 +171,6 @@ export class Loader {
 
 function module(source: string): LoadFnOutput {
   return { format: "module", source, shortCircuit: true };
-}
-
-/** Appends an inline source map for debuggers. Code that went through two compilation steps gets none. */
-function withInlineSourceMap({ code, maps }: CompiledModule, url: string): string {
-  const [map] = maps.length === 1 ? maps : [];
-  if (!map) return code;
-  // Omit `sourcesContent`, which would slow down every import; the source is on disk.
-  const trimmed = {
-    version: map.version,
-    sources: [url.replace(/\?v=\d+$/, "")],
-    names: map.names,
-    mappings: map.mappings,
-  };
-  const base64 = Buffer.from(JSON.stringify(trimmed)).toString("base64");
-  return `${code}\n//# sourceMappingURL=data:application/json;base64,${base64}`;
 }
 
 const manifest = findPackageJSON(import.meta.url);

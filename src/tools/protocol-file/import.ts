@@ -1,8 +1,9 @@
 import { existsSync } from "node:fs";
-import { registerHooks } from "node:module";
-import { extname, resolve } from "node:path";
+import { registerHooks, setSourceMapsSupport } from "node:module";
+import { extname, isAbsolute, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL, fileURLToPath } from "node:url";
+import { compileFile } from "../../kernel/modules/index.ts";
 import {
   notFoundMessage,
   decodeText,
@@ -32,7 +33,7 @@ export type Exported = Readonly<Record<string, unknown>>;
 export async function importFile(path: string): Promise<Exported> {
   if (!existsSync(path)) throw new FileError(notFoundMessage("File", path));
   setImportRules();
-  acceptWindowsFiles();
+  installLoader();
   return importOf(path, () => import(urlOf(path)));
 }
 
@@ -69,21 +70,46 @@ const formats: Readonly<Record<string, string>> = {
   ".mjs": "module",
 };
 
-let areWindowsFilesAccepted = false;
+const identifier = String.raw`[\p{ID_Continue}$]+`;
+const spaceOrComments = String.raw`(?:\s|//.*\n|/\*(?:[^*]|\*(?!/))*\*/)*`;
 
 /**
- * Windows PowerShell saves files as UTF-16, and some programs write extensions in upper case. Node loads neither
- * without help.
+ * The TypeScript that Node cannot run by stripping types. A false match, as in a comment, costs only the time to load the
+ * compiler.
  */
-function acceptWindowsFiles(): void {
-  if (areWindowsFilesAccepted) return;
-  areWindowsFilesAccepted = true;
+const notErasable = new RegExp(
+  [
+    String.raw`\b(?:enum|namespace|module)\s+${identifier}${spaceOrComments}[.{]`,
+    // A parameter property.
+    String.raw`[(,]${spaceOrComments}(?:(?:public|protected|private|override|readonly)\s+)+${identifier}\s*[?:=,)]`,
+    // An alias for a member of a namespace.
+    String.raw`\bimport\s+${identifier}\s*=`,
+    // An assertion such as `<Ballot>data`.
+    String.raw`(?:[=(,:]|=>|\breturn)\s*<[\w$.[\]]+>\s*[{\w$["]`,
+  ].join("|"),
+  "u",
+);
+
+let isLoaderInstalled = false;
+
+/**
+ * Loads what Node cannot load without help: TypeScript that has to be compiled, files in UTF-16, as Windows PowerShell
+ * saves them, and extensions in upper case.
+ */
+function installLoader(): void {
+  if (isLoaderInstalled) return;
+  isLoaderInstalled = true;
   registerHooks({
     load(url, context, nextLoad) {
       const ending = isUsersFile(url) ? extname(fileURLToPath(url)) : "";
       const format = formats[ending.toLowerCase()];
       if (format === undefined) return nextLoad(url, context);
       const { text, encoding } = decodeText(readBytesSync(fileURLToPath(url), fileLimits.source));
+      if (format === "module-typescript" && notErasable.test(text)) {
+        // Compiling moves the code, and errors are located by their stack traces.
+        setSourceMapsSupport(true);
+        return { format: "module", source: compileFile(text, url), shortCircuit: true };
+      }
       const isUsual = ending in formats && !encoding.startsWith("utf-16");
       return isUsual ? nextLoad(url, context) : { format, source: text, shortCircuit: true };
     },
@@ -127,9 +153,16 @@ const home = new URL("../../", import.meta.url).href;
 /** Formats an error with its location if it was thrown in a user's file rather than in this package; otherwise null. */
 export function faultInFile(error: unknown): string | null {
   if (!(error instanceof Error)) return null;
-  const frame = frameLocations(error.stack ?? "").find(({ script }) => script.startsWith("file:"));
+  const frame = frameLocations(error.stack ?? "")
+    .map(({ script, line }) => ({ script: mappedUrl(script) ?? script, line }))
+    .find(({ script }) => script.startsWith("file:"));
   if (frame === undefined || frame.script.startsWith(home)) return null;
   return `${error.name}: ${error.message} (${fileURLToPath(frame.script)}, line ${frame.line})`;
+}
+
+/** The URL of a user's file that a frame names by its path, as it does after a source map has been applied. */
+function mappedUrl(script: string): string | undefined {
+  return isAbsolute(script) && isUsersFile(urlOf(script)) ? urlOf(script) : undefined;
 }
 
 /**

@@ -1,4 +1,5 @@
 import {
+  forServers,
   formatValue,
   type Duration,
   type Input,
@@ -102,7 +103,9 @@ export function withClients<Server extends ProtocolTypes>(
     serverFor: serverFor ?? null,
   };
   return {
-    protocol: { ...clientsAndServers(server, count, settings), clientPlan } as Protocol<WithClients<Server>>,
+    protocol: { ...clientsAndServers(forServers(server, count), count, settings), clientPlan } as Protocol<
+      WithClients<Server>
+    >,
     nodes: [...names, ...Object.keys(clients)],
     requests: programs.flatMap((operations, client) =>
       operations.map((request): ClientRequest<WithClients<Server>> => ({ node: count + client, request })),

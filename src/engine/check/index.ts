@@ -37,8 +37,7 @@ export {
 export { typicalRuns, type StepCount, type TypicalRuns } from "./walk/typical-runs.ts";
 export { Confirmer } from "./walk/confirm.ts";
 export { Walks, type WalkReport } from "./walk/walks.ts";
-export { Originals } from "./second-opinion/originals.ts";
-export { PlainRuns } from "./second-opinion/plain-runs.ts";
+export { SecondOpinion } from "./second-opinion/index.ts";
 export { startProblem } from "./reference/start.ts";
 export {
   apply,

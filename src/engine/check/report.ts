@@ -45,6 +45,8 @@ export interface RecordedCalls<V extends ProtocolTypes> {
     readonly input: Input<V>;
     readonly now: Time;
   }[];
+  /** The state that an outcome of one of these steps has returned. Equal states are the same object. */
+  stateAfter(step: RecordedCalls<V>["steps"][number], outcome: number): V["state"];
   /** The calls of `observe` of the property with this index. */
   observations(
     property: number,

@@ -2,6 +2,8 @@ import {
   unfrozenCopy,
   PlainDataError,
   undefinedFieldIn,
+  forServers,
+  TwinError,
   formatValue,
   formatThrown,
   sameData,
@@ -81,7 +83,8 @@ export function requireSize<V extends ProtocolTypes>(
 }
 
 /** Wraps a protocol so that every step is validated, for use outside a search, such as in randomised fault runs. */
-export function guardedProtocol<V extends ProtocolTypes>(protocol: Protocol<V>, nodes: number): Protocol<V> {
+export function guardedProtocol<V extends ProtocolTypes>(original: Protocol<V>, nodes: number): Protocol<V> {
+  const protocol = forServers(original, nodes);
   const known = new WeakSet();
   const sizes = new SizeGuard();
   return {
@@ -113,6 +116,8 @@ function callStep<V extends ProtocolTypes>(
   try {
     return callPurely(() => protocol.step(state, input, context), call);
   } catch (error) {
+    if (error instanceof TwinError)
+      throw stepFault(protocol, call, "is not deterministic", error.message, error);
     throw mutatesArguments(protocol, call, context)
       ? stepFault(protocol, call, "changes its input", mutationAdvice, error)
       : stepFault(protocol, call, "throws", truncate(formatThrown(error), 2_000), error);

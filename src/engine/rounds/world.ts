@@ -140,6 +140,8 @@ export class World implements Environment<ProtocolTypes> {
       onStep: options.onStep,
       environment: this,
       referee: this.#referee,
+      // A project is graded by its replies, which any order of a collection may get right.
+      order: "sorted",
       choose: (choices) => (this.#isScripted ? choices[0]! : this.random.pick(choices)),
     });
   }

@@ -1,4 +1,7 @@
 import {
+  forServers,
+  RunTwins,
+  type OrderPolicy,
   formatData,
   type Context,
   type Duration,
@@ -69,6 +72,8 @@ export interface ClusterOptions<V extends ProtocolTypes> {
   readonly environment: Environment<V>;
   readonly referee?: Referee<V> | undefined;
   readonly choose?: Context["choose"];
+  /** What to make of a class that depends on the order of a collection. */
+  readonly order?: OrderPolicy | undefined;
 }
 
 /** The state of a run at one moment, so that the run can later be reported as if it had ended there. */
@@ -104,11 +109,12 @@ export class Cluster<V extends ProtocolTypes> {
   #nextMessage = 0;
 
   constructor(options: ClusterOptions<V>) {
-    const { protocol, names, clockRates, choose } = options;
+    const { names, clockRates, choose, order = "any order" } = options;
+    const [protocol, twins] = [forServers(options.protocol, names.length), new RunTwins(order)];
     this.#options = options;
     const keepsStates = (options.stepInvariants?.length ?? 0) > 0;
     this.hosts = names.map(
-      (_, node) => new Host(isolated(protocol, keepsStates), node, clockRates[node] ?? 1, choose),
+      (_, node) => new Host(isolated(protocol, keepsStates, twins), node, clockRates[node] ?? 1, choose),
     );
     this.monitor = new PropertyMonitor(options.properties, options.stepInvariants);
     this.#isWatched = options.keepsTrace || options.observer !== undefined;

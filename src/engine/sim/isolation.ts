@@ -10,6 +10,7 @@ import {
   type Transition,
   type ProtocolTypes,
   isKnownPure,
+  RunTwins,
 } from "../../protocols/core/index.ts";
 
 /** The code that one node runs. */
@@ -19,9 +20,14 @@ export type NodeCode<V extends ProtocolTypes> = Pick<Protocol<V>, "initial" | "s
  * Returns the code for one node, wrapped to isolate its memory unless the protocol is known not to mutate data.
  * @param keepsStates also preserves the state before each step, for step invariants. This costs a copy of the whole
  *   state.
+ * @param twins those of the whole run, for a protocol that is written as a class.
  */
-export function isolated<V extends ProtocolTypes>(protocol: Protocol<V>, keepsStates = false): NodeCode<V> {
-  return isKnownPure(protocol) ? protocol : new IsolatedNode(protocol, keepsStates);
+export function isolated<V extends ProtocolTypes>(
+  protocol: Protocol<V>,
+  keepsStates = false,
+  twins = new RunTwins("any order"),
+): NodeCode<V> {
+  return isKnownPure(protocol) ? protocol : new IsolatedNode(protocol, keepsStates, twins);
 }
 
 /**
@@ -31,6 +37,7 @@ export function isolated<V extends ProtocolTypes>(protocol: Protocol<V>, keepsSt
 class IsolatedNode<V extends ProtocolTypes> implements NodeCode<V> {
   readonly #protocol: Protocol<V>;
   readonly #keepsStates: boolean;
+  readonly #twins: RunTwins;
   /**
    * The latest copies of the persisted value and of a sent message. The next copy shares its unchanged parts with the latest one,
    * which keeps traces and journals small.
@@ -38,7 +45,8 @@ class IsolatedNode<V extends ProtocolTypes> implements NodeCode<V> {
   #lastPersisted: unknown;
   #lastSent: unknown;
 
-  constructor(protocol: Protocol<V>, keepsStates: boolean) {
+  constructor(protocol: Protocol<V>, keepsStates: boolean, twins: RunTwins) {
+    this.#twins = twins;
     this.#keepsStates = keepsStates;
     this.#protocol = protocol;
   }
@@ -51,7 +59,7 @@ class IsolatedNode<V extends ProtocolTypes> implements NodeCode<V> {
   /** @throws RangeError if the step returns an effect of an unknown kind. */
   step(state: V["state"], input: Input<V>, context: Context): Transition<V> {
     const own = this.#keepsStates ? copyOf(state) : state;
-    const transition = this.#protocol.step(own, copyOfInput(input), context);
+    const transition = this.#protocol.step(own, copyOfInput(input), { ...context, twins: this.#twins });
     const effects: Effect<V>[] = [];
     let previous: Effect<V> | undefined;
     for (const effect of transition.effects) {

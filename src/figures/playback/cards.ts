@@ -3,6 +3,7 @@ import type { StepTaken } from "../../engine/sim/index.ts";
 import {
   hintsIn,
   sameData,
+  typesKey,
   withNames,
   type FieldHints,
   type Name,
@@ -83,7 +84,7 @@ export function shownFields<V extends ProtocolTypes>(
     const isShown = (key: string): boolean =>
       key === "role" || !Object.hasOwn(constants, key) || !sameData(constants[key], fields[key]);
     const named = withNames(fields, root, hints, name) as Fields;
-    return Object.fromEntries(Object.entries(named).filter(([key]) => isShown(key)));
+    return Object.fromEntries(Object.entries(named).filter(([key]) => key !== typesKey && isShown(key)));
   };
   return { state: shown(state, "state"), disk: shown(disk, "disk") };
 }

@@ -29,6 +29,7 @@ export {
   reversedCopy,
   sameData,
   sealed,
+  typesKey,
   unfrozenCopy,
 } from "./data/index.ts";
 export { groupedBy } from "./grouped-by.ts";
@@ -65,6 +66,7 @@ export {
   type Chooser,
   choose,
   type Transition,
+  type Twins,
   unchanged,
   broadcast,
   type StepResult,
@@ -210,5 +212,15 @@ export type {
   Voter,
 } from "./picture.ts";
 export type { SheetAct, SheetBallot, SheetLens } from "./sheet.ts";
-export { Process, protocolOf } from "./process.ts";
-export type { ProcessTypes } from "./process-types.ts";
+export {
+  forServers,
+  Process,
+  protocolOf,
+  RunTwins,
+  Twin,
+  TwinError,
+  type Comparison,
+  type OrderPolicy,
+  type ProcessTypes,
+  type Program,
+} from "./process/index.ts";

@@ -75,7 +75,22 @@ export interface Context {
   readonly now: Time;
   /** Resolves the calls of {@link choose}. The simulator, model checker or cluster supplies it. */
   readonly choose?: Chooser | undefined;
+  /** Supplied by a host that compares the step of a class with an instance that is never copied. @internal */
+  readonly twins?: Twins | undefined;
 }
+
+/** Takes a step of a class in place of its pure `step`, unless it returns nothing. Only twins know the type of `program`. @internal */
+export interface Twins {
+  step(
+    program: never,
+    state: never,
+    input: Input<ProtocolTypes>,
+    context: Context,
+  ): Transition<ProtocolTypes> | undefined;
+}
+
+/** Under this key, a class offers the context of its current step. A named member could collide with one of a subclass. */
+export const currentContext: unique symbol = Symbol("context");
 
 /** Returns one element of a non-empty list of options. */
 export type Chooser = <T>(options: readonly T[]) => T;
@@ -83,8 +98,15 @@ export type Chooser = <T>(options: readonly T[]) => T;
 /**
  * Makes a nondeterministic choice inside a step. The model checker tries every option, the simulator draws one from
  * its seed, and a real cluster picks one at random.
+ *
+ * @param step the context that `step` received or, in a class that extends `Process`, `this`.
  */
-export function choose<const T>(context: Context, options: readonly T[]): T {
+export function choose<const T>(
+  step: Context | { readonly [currentContext]: Context },
+  options: readonly T[],
+): T {
+  const context =
+    (step as { readonly [currentContext]?: Context } | undefined)?.[currentContext] ?? (step as Context);
   if (typeof context?.choose !== "function")
     throw new TypeError("Call `choose(context, options)` with the unmodified context that `step` received");
   if (!Array.isArray(options) || options.length === 0)

@@ -3,6 +3,8 @@ import {
   type Protocol,
   type ProtocolTypes,
   formatData,
+  forServers,
+  namesOf,
   milliseconds,
   type Answered,
   type Execute,
@@ -62,7 +64,7 @@ export function modelIn(module: Exported, path: string): FileModel {
   requireNodes(exported["nodes"], path);
   if (exported === module) {
     return {
-      model: partOfModel(exported, "export") as unknown as Model<ProtocolTypes>,
+      model: sized(partOfModel(exported, "export")),
       form: "parts",
       unknownExports: unknownKeysIn(exported),
     };
@@ -71,7 +73,14 @@ export function modelIn(module: Exported, path: string): FileModel {
   const { phrases } = module;
   const model = phrases === undefined ? exported : { phrases, ...exported };
   requireNothingElse(model);
-  return { model: model as unknown as Model<ProtocolTypes>, form: "default", unknownExports: [] };
+  return { model: sized(model), form: "default", unknownExports: [] };
+}
+
+/** The commands wrap a protocol, after which the engine can no longer compare a class's number of nodes with the model's. */
+function sized(parts: object): Model<ProtocolTypes> {
+  const model = parts as Model<ProtocolTypes>;
+  const protocol = forServers(model.protocol, namesOf(model).length);
+  return protocol === model.protocol ? model : { ...model, protocol };
 }
 
 /** The object that holds the model's fields. A module may export `protocol` by name next to a default model. */
@@ -182,7 +191,7 @@ export function buildProtocol(builder: Builder, setup: ClusterSetup, path: strin
       cause: error,
     });
   }
-  if (isProtocol(protocol)) return protocol;
+  if (isProtocol(protocol)) return forServers(protocol, setup.nodes);
   throw new FileError(
     `\`protocol({ nodes, service, timing })\` in ${path} must return a protocol: an object with \`name\`, \`initial\` and \`step\`.`,
   );

@@ -8,7 +8,7 @@ import {
   type ServerFactory,
   type ServerOptions,
 } from "../projects/index.ts";
-import { formatValue, type Protocol, type ProtocolTypes } from "../../protocols/core/index.ts";
+import { formatValue, forServers, type Protocol, type ProtocolTypes } from "../../protocols/core/index.ts";
 import { faultInFile, FileError, isProtocol, type Exported } from "./import.ts";
 import { withExternalClients, type Servers } from "./servers.ts";
 
@@ -59,6 +59,6 @@ function build(server: ServerFactory, options: ServerOptions, path: string): Pro
     const why = faultInFile(error) ?? (error instanceof Error ? String(error) : formatValue(error));
     throw new FileError(`${call} throws ${why}`, { cause: error });
   }
-  if (isProtocol(protocol)) return protocol;
+  if (isProtocol(protocol)) return forServers(protocol, options.servers);
   throw new FileError(`${call} must return a protocol: an object with \`name\`, \`initial\` and \`step\`.`);
 }

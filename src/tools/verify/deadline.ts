@@ -18,12 +18,6 @@ export const processorSeconds = (): number | null =>
     ? null
     : process.cpuUsage().user / 1e6;
 
-/** Like {@link stopCondition}, but the time in which other processes have the processor does not count. */
-export function workDeadline(seconds: number): () => boolean {
-  const [isLate, start] = [stopCondition({ seconds }), processorSeconds()];
-  return () => isLate() && (start === null || processorSeconds()! - start >= seconds);
-}
-
 /** The time limit, in seconds, of each optional analysis that follows a search, so that it hardly delays a known verdict. */
 export const followUpSeconds = 2;
 

@@ -1,6 +1,6 @@
 // Adds a narration of the failing run to the error for a step that breaks its contract.
 import { guardedModel, StepFault, type Model, muted, whileWatched } from "../../engine/check/index.ts";
-import type { Protocol, Script, ProtocolTypes } from "../../protocols/core/index.ts";
+import { TwinError, type Protocol, type Script, type ProtocolTypes } from "../../protocols/core/index.ts";
 import { playIn } from "./counterexample.ts";
 import { datedLines, storyLines } from "./drawn-run.ts";
 import { tellWithAnomalies } from "./failing-story.ts";
@@ -12,14 +12,23 @@ export function explainingFaults<V extends ProtocolTypes, T>(model: Model<V>, wo
     return work();
   } catch (error) {
     if (!(error instanceof StepFault) || error.script === null || error.script.length === 0) throw error;
-    const story = storyOf(model, error.script as Script<V>);
+    // A step of a class may fail only because an earlier copy has lost something, which the simulator's twin then reports.
+    let fault = error;
+    const story = storyOf(model, error.script as Script<V>, (other) => {
+      if (other.cause instanceof TwinError && !(fault.cause instanceof TwinError)) fault = other;
+    });
+    if (fault !== error) throw fault;
     throw error.withLines(["", "The last step of this run is the one that fails:", ...storyLines(story)]);
   }
 }
 
-function storyOf<V extends ProtocolTypes>(model: Model<V>, script: Script<V>): readonly string[] {
+function storyOf<V extends ProtocolTypes>(
+  model: Model<V>,
+  script: Script<V>,
+  onFault: (fault: StepFault) => void,
+): readonly string[] {
   const { nodes, network, requests } = model;
-  const protocol = ignoringFaults(guardedModel(model).protocol);
+  const protocol = ignoringFaults(guardedModel(model).protocol, onFault);
   const unchecked = { protocol, nodes, ...(network && { network }), ...(requests && { requests }) };
   const { trace, impossible } = whileWatched(() => muted(() => playIn(unchecked, script)));
   // The faulty step may never return, so the run must not be repeated unwatched.
@@ -30,14 +39,18 @@ function storyOf<V extends ProtocolTypes>(model: Model<V>, script: Script<V>): r
 }
 
 /** A protocol whose faulty steps do nothing, so that the simulator can play a run to its end. */
-const ignoringFaults = <V extends ProtocolTypes>(protocol: Protocol<V>): Protocol<V> => ({
+const ignoringFaults = <V extends ProtocolTypes>(
+  protocol: Protocol<V>,
+  onFault: (fault: StepFault) => void,
+): Protocol<V> => ({
   ...protocol,
   step(state, input, context) {
     try {
       return protocol.step(state, input, context);
     } catch (error) {
-      if (error instanceof StepFault) return { state, effects: [] };
-      throw error;
+      if (!(error instanceof StepFault)) throw error;
+      onFault(error);
+      return { state, effects: [] };
     }
   },
 });

@@ -176,7 +176,7 @@ async function searchModel<V extends ProtocolTypes>(
     const isChecked = await checkWithFreshCopies(exploration, again, deadline);
     if (!isChecked && report.ended === "exhausted") report = { ...report, ended: "stopped" };
   }
-  report = withSecondOpinion(model, { ...searched, report, calls: exploration.calls }, shouldStop, watch);
+  report = await withSecondOpinion(model, { report, calls: exploration.calls }, shouldStop, watch);
   const { violation } = report;
   if (violation === null && report.ended !== "exhausted") await keep?.(exploration.save?.() ?? null);
   const found = violation && narrated(model, violation, phrases, shouldStop, watch);
@@ -241,6 +241,7 @@ async function walkModel<V extends ProtocolTypes>(
     const found = narrated(model, violation, phrases, shouldStop, watch);
     return verificationResult({ ...findings, report: walked, counterexample: found });
   }
+  await withSecondOpinion(model, { report: walked }, shouldStop, watch);
   const report: Report<V> = {
     ...walked,
     ended: walks.walks < (plan.walks ?? defaultWalks) || shouldStop() ? "stopped" : "walks ended",

@@ -97,15 +97,15 @@ test.each<[string, Partial<Model<Sketch>>]>([
   ["without time", {}],
   ["with time", { time: { tick: 1, drift: 0.1 } }],
   ["after a prefix", { startAfter: [{ kind: "timer", node: 0, timer: "t" }] }],
-])("a violation in a random run overrules a search that has missed it, %s", (_, rest) => {
+])("a violation in a random run overrules a search that has missed it, %s", async (_, rest) => {
   const search = explorer(lock(() => false, rest));
   while (search.advance(100));
-  const found = { report: search.report(), seconds: 0, calls: search.calls };
+  const found = { report: search.report(), calls: search.calls };
   const model = lock(() => true, {
     ...rest,
     properties: [{ ...machine, observe: (memory, _, { kind }) => (kind === "decide" ? closed : memory) }],
   });
-  const { ended, violation, warning } = withSecondOpinion(model, found, () => false, unwatched);
+  const { ended, violation, warning } = await withSecondOpinion(model, found, () => false, unwatched);
   expect([found.report.ended, ended]).toEqual(["exhausted", "violation"]);
   expect(outcomeAfter(model, violation!.script).broken?.problem).toBe("it has closed");
   expect(warning).toContain("The search had missed this violation");

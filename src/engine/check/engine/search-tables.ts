@@ -107,7 +107,12 @@ export class SearchTables<V extends ProtocolTypes> {
   }
 
   get calls(): RecordedCalls<V> {
-    return { steps: this.stepper.recorded, observations: (property) => this.monitors.callsOf(property) };
+    const { stepper, monitors } = this;
+    return {
+      steps: stepper.recorded,
+      stateAfter: (step, outcome) => stepper.stateAfter(step, outcome),
+      observations: (property) => monitors.callsOf(property),
+    };
   }
 
   get bytes(): number {

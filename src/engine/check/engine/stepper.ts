@@ -1,4 +1,5 @@
 import {
+  forServers,
   groupedBy,
   hasOutcomes,
   sameData,
@@ -83,7 +84,7 @@ export class Stepper<V extends ProtocolTypes> {
     states: Interner<V["state"]>,
     effects: Interner<readonly Effect<V>[]>,
   ) {
-    this.#protocol = protocol;
+    this.#protocol = forServers(protocol, nodes);
     this.#nodes = nodes;
     this.#states = states;
     this.#effects = effects;
@@ -92,6 +93,11 @@ export class Stepper<V extends ProtocolTypes> {
   /** Every distinct step so far, in order. */
   get recorded(): readonly RecordedStep<V>[] {
     return this.#recorded;
+  }
+
+  /** @param step one of {@link recorded}. */
+  stateAfter(step: StepCall<V>, outcome: number): V["state"] {
+    return this.#states.value((step as RecordedStep<V>).next[outcome]!.state);
   }
 
   /** The number of calls of `step`. */

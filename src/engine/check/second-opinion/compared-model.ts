@@ -22,14 +22,15 @@ import { guardedModel } from "../guards.ts";
 import { copyFault, keyOrderFault, observing, shown } from "../step-fault.ts";
 import { stepFault, takeStep, type StepCall } from "../step.ts";
 import { callPurely } from "../surroundings.ts";
+import type { BranchingTwins } from "./branching-twins.ts";
 
-export function comparedModel<V extends ProtocolTypes>(original: Model<V>): Model<V> {
+export function comparedModel<V extends ProtocolTypes>(original: Model<V>, twins: BranchingTwins): Model<V> {
   const model = guardedModel(original);
   const { properties = [], stepInvariants = [], eventually = [], within } = model;
   const constraint = constraintOf(model);
   return {
     ...model,
-    protocol: comparedProtocol(original.protocol, namesOf(model).length),
+    protocol: comparedProtocol(original.protocol, namesOf(model).length, twins),
     properties: properties.map(comparedProperty),
     // The search has found these true on copies, so only a false result can be a difference.
     invariants: invariantsOf(model).map(({ name, holds }) => ({ name, holds: unlessTrue(name, holds) })),
@@ -50,7 +51,11 @@ export function comparedModel<V extends ProtocolTypes>(original: Model<V>): Mode
 }
 
 /** Results are normalised as in the simulator, which replaces only the objects that hold `undefined` or -0. */
-function comparedProtocol<V extends ProtocolTypes>(protocol: Protocol<V>, nodes: number): Protocol<V> {
+function comparedProtocol<V extends ProtocolTypes>(
+  protocol: Protocol<V>,
+  nodes: number,
+  twins: BranchingTwins,
+): Protocol<V> {
   const known = new WeakSet();
   return {
     name: protocol.name,
@@ -61,19 +66,22 @@ function comparedProtocol<V extends ProtocolTypes>(protocol: Protocol<V>, nodes:
       const context: Context = {
         self,
         now,
+        twins,
         choose(options) {
           const option = choose!(options);
           picks.push(options.indexOf(option));
           return option;
         },
       };
+      const compared = twins.steps;
       const result = takeStep(protocol, nodes, call, context, known);
       const repeatsOn = (args: StepCall<V>): boolean => {
         const step = (choose: Chooser): unknown =>
           protocol.step(args.state, args.input, { self, now, choose });
         return returns(result, () => callPurely(() => runWithChoices(picks, step).result, call).answer);
       };
-      if (!repeatsOn(unfrozenCopy(call))) {
+      // A twin has compared its own step, whose effects may rightly come in another order.
+      if (twins.steps === compared && !repeatsOn(unfrozenCopy(call))) {
         const byCopy = repeatsOn(copyOf(call)) ? differsByKeyOrder : differsByIdentity;
         throw stepFault(
           protocol,

@@ -50,20 +50,28 @@ export class Originals<V extends ProtocolTypes> {
   readonly #versions = new Map<number, { readonly data: unknown; readonly sharing: string }[]>();
   /** The objects that two independent calls have both returned, each with a number. */
   readonly #constants = new Map<object, number>();
+  readonly #budget: number;
   #count = 0;
+  #callsLeft = 0;
 
-  constructor(model: Model<V>, calls: RecordedCalls<V>) {
+  /** @param budget the most calls that each of the two methods makes. */
+  constructor(model: Model<V>, calls: RecordedCalls<V>, budget: number) {
+    this.#budget = budget;
     this.#model = model;
     this.#calls = calls;
   }
 
-  /** @throws StepFault if a step that the search has taken depends on the identity of an object. */
-  repeatSteps(): void {
+  /**
+   * Returns whether the budget has sufficed.
+   * @throws StepFault if a step that the search has taken depends on the identity of an object.
+   */
+  repeatSteps(steps = this.#calls.steps): boolean {
+    this.#callsLeft = this.#budget;
     const { protocol, requests = [] } = this.#model;
     for (const node of namesOf(this.#model).keys())
       this.#keep(protocol.initial(node), protocol.initial(node));
     for (const { request } of requests) this.#keep(request, request);
-    this.#repeat(this.#calls.steps, (call) => ({
+    return this.#repeat(steps, (call) => ({
       subject: call.state,
       event: call.input,
       run(state, input) {
@@ -86,21 +94,28 @@ export class Originals<V extends ProtocolTypes> {
     }));
   }
 
-  /** @throws ModelFault if a property depends on the identity of an object. */
-  repeatObservations(): void {
-    for (const [index, property] of (this.#model.properties ?? []).entries()) {
+  /**
+   * Returns whether the budget has sufficed.
+   * @throws ModelFault if a property depends on the identity of an object.
+   */
+  repeatObservations(): boolean {
+    const { properties = [] } = this.#model;
+    this.#callsLeft = 0;
+    const areComplete = properties.map((property, index) => {
+      this.#callsLeft += this.#budget / properties.length;
       this.#keep(property.initial, property.initial);
-      this.#repeat(this.#calls.observations(index), ({ memory, node, event }) => ({
+      return this.#repeat(this.#calls.observations(index), ({ memory, node, event }) => ({
         subject: memory,
         event,
         run: (subject, given) => [property.observe(subject, node, given)],
         fault: () => copyFault(property.name, observing(memory, node, event)),
       }));
-    }
+    });
+    return !areComplete.includes(false);
   }
 
   /** Repeats each call with all versions of its arguments, until that reveals no further version. */
-  #repeat<T>(recorded: readonly T[], callOf: (one: T) => Call<V>): void {
+  #repeat<T>(recorded: readonly T[], callOf: (one: T) => Call<V>): boolean {
     const tried = new Int32Array(recorded.length);
     for (let before = -1; before !== this.#count;) {
       before = this.#count;
@@ -112,14 +127,17 @@ export class Originals<V extends ProtocolTypes> {
           this.#versionsOf(payloadOf(call.event)),
         ];
         if (tried[index] === 1 + subjects.length + payloads.length) continue;
+        if (this.#callsLeft <= 0) return false;
         tried[index] = 1 + subjects.length + payloads.length;
         muted(() => this.#compare(call, subjects, payloads));
       }
     }
+    return true;
   }
 
   #compare(call: Call<V>, subjects: readonly unknown[], payloads: readonly unknown[]): void {
     const [ownSubject, ownPayload] = [unfrozenCopy(call.subject), unfrozenCopy(payloadOf(call.event))];
+    this.#callsLeft--;
     const onCopies = attempt(call, ownSubject, ownPayload);
     // A second call on copies serves only to reveal the constants in the result.
     if (
@@ -129,6 +147,7 @@ export class Originals<V extends ProtocolTypes> {
       return;
     for (const subject of [unfrozenCopy(call.subject), ...subjects]) {
       for (const payload of [unfrozenCopy(payloadOf(call.event)), ...payloads]) {
+        this.#callsLeft--;
         const results = attempt(call, subject, payload);
         if (!sameData(results, onCopies)) throw call.fault();
         for (const [index, result] of (results ?? []).entries())

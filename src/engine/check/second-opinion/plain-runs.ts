@@ -9,6 +9,7 @@ import {
   type Script,
   type ScriptAction,
   type SystemState,
+  type TwinError,
 } from "../../../protocols/core/index.ts";
 import { without } from "../engine/premises.ts";
 import { checkpoint } from "../interruption.ts";
@@ -23,15 +24,18 @@ import {
 import { apply, initialOutcome, type Outcome } from "../reference/semantics.ts";
 import { at, nextMoment } from "../reference/time.ts";
 import type { Report, Violation } from "../report.ts";
-import { StepFault } from "../step-fault.ts";
+import { ModelFault, StepFault } from "../step-fault.ts";
 import { muted } from "../surroundings.ts";
 import { boundsIn, pacesOf } from "../time/clocks.ts";
+import type { BranchingTwins } from "./branching-twins.ts";
 import { comparedModel } from "./compared-model.ts";
 
 /** The end of a run, with the action that led to it. */
 interface Point<V extends ProtocolTypes> {
   readonly state: SystemState<V>;
   readonly last?: { readonly action: ScriptAction<V>; readonly from: Point<V> };
+  /** The first step of the run in which a class has put an array in another order than the search did. */
+  readonly permutation?: TwinError | null;
 }
 
 /** The runs of a longer search may take more steps: so many for each state that it generated, and for each call of `step`. */
@@ -52,7 +56,9 @@ export class PlainRuns<V extends ProtocolTypes> {
   readonly #archive: Point<V>[] = [];
   /** How often each step has been taken, and each such state reached, by its hash. */
   readonly #tries = new Map<number, number>();
+  readonly #twins: BranchingTwins;
   readonly #maxSteps: number;
+  #minSteps = 0;
   readonly #random = createRandom(1);
   readonly #hashes = new WeakMap<object, number>();
   #steps = 0;
@@ -62,26 +68,32 @@ export class PlainRuns<V extends ProtocolTypes> {
   constructor(
     original: Model<V>,
     { until, generated, handlerCalls }: Pick<Report<V>, "until" | "generated" | "handlerCalls">,
+    twins: BranchingTwins,
   ) {
+    this.#twins = twins;
     const bounded = {
       ...original,
       ...(original.time && until !== undefined && { time: { ...original.time, until } }),
     };
-    this.#model = comparedModel(without(bounded, ["listeners"]));
+    this.#model = comparedModel(without(bounded, ["listeners"]), twins);
     this.#maxSteps = Math.max(budget.min, budget.perState * generated + budget.perCall * handlerCalls);
   }
 
   /**
    * Plays runs until they find a violation, have used their steps or are interrupted.
    * @throws StepFault or ModelFault if the model's code behaves differently on copies, or breaks its contract.
+   * @param steps how many more steps to take, even if they show nothing new.
    */
-  play(): void {
+  play(steps = 0): void {
+    this.#minSteps = this.#steps + steps;
     while (!this.#isOver) muted(() => this.#run());
   }
 
   get #isOver(): boolean {
     const isStale = this.#steps > 2 * this.#lastNewStep + minStaleSteps;
-    return this.violation !== null || isStale || this.#steps >= this.#maxSteps;
+    return (
+      this.violation !== null || (this.#steps >= this.#minSteps && (isStale || this.#steps >= this.#maxSteps))
+    );
   }
 
   #run(): void {
@@ -100,6 +112,7 @@ export class PlainRuns<V extends ProtocolTypes> {
   #start(): Point<V> | null {
     const model = this.#model;
     const paces = model.time && this.#random.pick(pacesOf(namesOf(model).length, boundsIn(model.time)));
+    this.#twins.permutation = null;
     let point = this.#judged(initialOutcome(model, paces));
     for (const action of model.startAfter ?? [])
       point &&= this.#judged(apply(model, point.state, action), { action, from: point });
@@ -120,6 +133,7 @@ export class PlainRuns<V extends ProtocolTypes> {
     const keys = actions.map((action) => this.#keyOf(state, action));
     const rarity = (key: number): number => (1 + (tries.get(key) ?? 0)) ** -2;
     const index = this.#weightedIndex(keys.map((key) => rarity(key) + rarity(mix(key, memories))));
+    this.#twins.permutation = from.permutation ?? null;
     const { action, outcome } = this.#variantOf(from, actions[index]!);
     const point = isWithin(model, outcome.state) ? this.#judged(outcome, { action, from }) : from;
     const count = (key: number): number => tries.set(key, (tries.get(key) ?? 0) + 1).get(key)!;
@@ -151,14 +165,20 @@ export class PlainRuns<V extends ProtocolTypes> {
 
   /** Evaluates the model's predicates after a step. Returns null if the run must end there. */
   #judged({ state, broken }: Outcome<V>, last?: Point<V>["last"]): Point<V> | null {
-    const model = this.#model;
+    const [model, { permutation }] = [this.#model, this.#twins];
+    // The search would not have missed this violation but for sorting, and the simulator could not replay it.
+    if (broken !== null && permutation !== null)
+      throw new ModelFault(
+        `${permutation.message} A run in which they are not sorted violates "${broken.property}".`,
+        { cause: permutation },
+      );
     if (broken !== null) this.violation = { kind: "always", ...broken, script: scriptOf(last) };
     // Only the comparison with a copy matters, since a finite run decides no `eventually`.
     for (const { holds, whenever } of model.eventually ?? [])
       for (const predicate of [holds, whenever]) predicate?.(state);
     return broken !== null || constraintOf(model)?.holds(state) === false
       ? null
-      : { state, ...(last && { last }) };
+      : { state, permutation, ...(last && { last }) };
   }
 
   #keyOf({ nodes }: SystemState<V>, action: ScriptAction<V>): number {
@@ -171,7 +191,9 @@ export class PlainRuns<V extends ProtocolTypes> {
   }
 
   #situationOf({ nodes, memories, inFlight }: SystemState<V>, node: number): number {
-    return mix(mix(mix(-1 - node, this.#hashOf(nodes[node])), this.#hashOf(memories)), inFlight.length);
+    const version = this.#twins.beyondData(nodes[node]!.state) ?? "";
+    const view = this.#hashOf(nodes[node]) ^ hashOf(version);
+    return mix(mix(mix(-1 - node, view), this.#hashOf(memories)), inFlight.length);
   }
 
   #hashOf(data: unknown): number {

@@ -7,6 +7,7 @@
 import { failedStep, SizeGuard, stepLimits } from "../../../engine/check/index.ts";
 import { ContractError, type Schedule } from "../../../engine/rounds/index.ts";
 import {
+  RunTwins,
   sizeOf,
   unchanged,
   type Chooser,
@@ -111,6 +112,9 @@ function metered({ server }: ProjectModule, meter: Meter): ProjectModule {
 /** A slice of a search ends after this many steps of servers, or this many runs. */
 const slice = { steps: 10_000, runs: 200 };
 
+/** A class that loses state between steps shows it in the first scenarios, and a twin for all of them would double their cost. */
+const stepsWithTwins = 2_000;
+
 const deafServer: ServerFactory = () => ({ name: "deaf", initial: () => null, step: unchanged });
 
 /** Answers the questions about one loaded solution. */
@@ -121,6 +125,9 @@ class Session {
   readonly #systemFor: ReturnType<typeof systemsOf>;
   #search: Generator<SearchProgress, SearchResult> | null = null;
   #steps = 0;
+  #stepsAsked = 0;
+  /** A project is graded by its replies, which any order of a collection may get right. */
+  readonly #twins = new RunTwins("sorted");
 
   constructor(project: Project, server: ServerFactory, file: string) {
     this.#project = project;
@@ -136,8 +143,9 @@ class Session {
   step(cluster: Cluster, { state, input, self, now, choices }: StepArguments): CallResult {
     const offered: number[] = [];
     const choose: Chooser = (options) => options[choices[offered.push(options.length) - 1] ?? 0]!;
+    const twins = this.#stepsAsked++ < stepsWithTwins ? this.#twins : undefined;
     const result = this.#call(cluster, (protocol) =>
-      withFewerWrites(protocol.step(state, input, { self, now, choose })),
+      withFewerWrites(protocol.step(state, input, { self, now, choose, twins })),
     );
     const options = offered[choices.length];
     if (options !== undefined) return { options };

@@ -1,3 +1,4 @@
+import { forServers } from "../../../protocols/core/index.ts";
 import type { ServerFactory } from "../../projects/index.ts";
 import { clientPlanOf } from "../../../engine/check/index.ts";
 import { modelIn } from "../../protocol-file/exported-model.ts";
@@ -31,7 +32,10 @@ export async function runRounds(
     (settings) => {
       const protocol = record.during("`server`", () => factory!(settings));
       return isProtocol(protocol)
-        ? recordedProtocol(protocol, record, { describedFrom, servers: settings.servers })
+        ? recordedProtocol(forServers(protocol, settings.servers), record, {
+            describedFrom,
+            servers: settings.servers,
+          })
         : protocol;
     };
   const server = recorded(exported);

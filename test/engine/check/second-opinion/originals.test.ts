@@ -1,5 +1,8 @@
 import { expect, test } from "vitest";
-import { explorer, Originals, PlainRuns, type Model } from "../../../../src/engine/check/index.ts";
+import { explorer, type Model } from "../../../../src/engine/check/index.ts";
+import { BranchingTwins } from "../../../../src/engine/check/second-opinion/branching-twins.ts";
+import { Originals } from "../../../../src/engine/check/second-opinion/originals.ts";
+import { PlainRuns } from "../../../../src/engine/check/second-opinion/plain-runs.ts";
 import { modelOf, timer, type Sketch } from "../sketch.ts";
 
 const marks = [{ ids: [] }, { ids: [1] }] as const;
@@ -9,8 +12,8 @@ const depth = 2_500;
 function originalsOf(model: Model<Sketch>) {
   const search = explorer(model);
   while (search.advance(10_000));
-  expect(() => new PlainRuns(model, search.report()).play()).not.toThrow();
-  return new Originals(model, search.calls!);
+  expect(() => new PlainRuns(model, search.report(), new BranchingTwins(model)).play()).not.toThrow();
+  return new Originals(model, search.calls!, Infinity);
 }
 
 test("repeatSteps finds a step that recognises a constant from an earlier step", () => {

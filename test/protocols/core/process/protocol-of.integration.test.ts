@@ -1,7 +1,7 @@
 import { describe, expect, expectTypeOf, test } from "vitest";
-import { player } from "../../../src/figures/player/index.ts";
-import { steadyNetwork } from "../../../src/course/scenarios/index.ts";
-import { simulate } from "../../../src/engine/sim/index.ts";
+import { player } from "../../../../src/figures/player/index.ts";
+import { steadyNetwork } from "../../../../src/course/scenarios/index.ts";
+import { simulate } from "../../../../src/engine/sim/index.ts";
 import {
   milliseconds,
   Process,
@@ -9,7 +9,7 @@ import {
   type NodeId,
   type ProcessTypes,
   at,
-} from "../../../src/protocols/core/index.ts";
+} from "../../../../src/protocols/core/index.ts";
 
 class Tally extends Process<Tally, { total: number }> {
   static durable = ["amounts"] as const;
@@ -112,15 +112,6 @@ test("the types follow from the fields and the handlers", () => {
 });
 
 describe("says what is wrong with", () => {
-  class Hidden extends Process<Hidden> {
-    #count = 0;
-    onAdd() {
-      this.decide(++this.#count);
-    }
-  }
-  class Arrow extends Process<Arrow> {
-    onAdd = () => this.decide(1);
-  }
   class Misspelt extends Process<Misspelt> {
     static durable = ["cuont"];
     count = 0;
@@ -138,8 +129,6 @@ describe("says what is wrong with", () => {
   test.each([
     ["another class", () => protocolOf(Map as never, 3), "needs a class that extends Process"],
     ["a list of nodes", () => protocolOf(Tally, [0, 1] as never), "needs the number of nodes"],
-    ["a private field", () => protocolOf(Hidden, 3), "Hidden has the private field #count"],
-    ["a handler in a field", () => protocolOf(Arrow, 3), "The field onAdd of Arrow is a function"],
     ["an unknown durable field", () => protocolOf(Misspelt as never, 3), 'Misspelt.durable lists "cuont"'],
     ["a write without durable fields", () => ask({ kind: "save" }), "must list the fields to save"],
     ["an async handler", () => ask({ kind: "wait" }), "Hasty.onWait must not be async"],

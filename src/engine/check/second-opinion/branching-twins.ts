@@ -1,0 +1,123 @@
+// A twin cannot be copied, but the second opinion continues from one state in several ways. So each state that a twin returns
+// remembers the steps that led to it, and a new twin repeats them when the first has moved on.
+import {
+  Twin,
+  type Comparison,
+  type Context,
+  type Input,
+  type Model,
+  type Program,
+  type ProtocolTypes,
+  type Transition,
+  type TwinError,
+  type Twins,
+} from "../../../protocols/core/index.ts";
+import { formatList } from "../../../text/index.ts";
+
+type V = ProtocolTypes;
+type Fields = Record<string, unknown>;
+
+/** The steps of one node since its start, latest first. */
+interface History {
+  readonly repeat: Comparison["repeat"];
+  readonly earlier: History | null;
+  /** The state before the first of them. */
+  readonly origin: Fields;
+}
+
+interface Position {
+  readonly history: History | null;
+  /** See `Twin.beyondData`. */
+  readonly beyondData: string;
+  /** Until it takes its next step. */
+  twin: Twin | undefined;
+}
+
+/** Runs a class as plain JavaScript: `step` returns what the twin does, once it has compared that with the pure step. */
+export class BranchingTwins implements Twins {
+  /** The steps that have been compared, and those that have been repeated to rebuild a twin. */
+  steps = 0;
+  repeats = 0;
+  /** The first step since this was cleared in which the twin and the pure step differed in the order of an array. */
+  permutation: TwinError | null = null;
+  /** Whether a step that changes nothing visible belongs to the history. Only a class with hidden state can tell. */
+  keepsIdleSteps = true;
+  readonly #order: "fifo" | "any order";
+  readonly #positions = new WeakMap<object, Position>();
+  readonly #savedAsInserted = new WeakMap<object, Fields>();
+  readonly #constants = new Map<object, number>();
+  readonly #twins: Twin[] = [];
+  readonly #programs = new Set<Program>();
+  /** Where sorting has been seen to make a difference that no run has shown to matter. */
+  readonly sortedPlaces = new Set<string>();
+
+  constructor({ network }: Pick<Model<V>, "network">) {
+    this.#order = network?.kind === "fifo" ? "fifo" : "any order";
+  }
+
+  /** @throws TwinError */
+  step(program: Program, state: Fields, input: Input<V>, context: Context): Transition<V> {
+    this.steps++;
+    this.#programs.add(program);
+    const from = input.kind === "start" ? undefined : this.#positions.get(state);
+    const earlier = from?.history ?? null;
+    const twin = from?.twin ?? this.#rebuilt(program, earlier, earlier?.origin ?? state);
+    if (from !== undefined) from.twin = undefined;
+    const ownInput =
+      input.kind === "start" ? { ...input, persisted: this.asInserted(input.persisted) } : input;
+    const { plain, permutation, repeat } = twin.compare(state, input, context, {
+      order: this.#order,
+      ownInput,
+    });
+    if (permutation !== null) this.sortedPlaces.add(permutation.sortedPlace!);
+    this.permutation ??= permutation;
+    for (const [value, inserted] of twin.savedAsInserted)
+      this.#savedAsInserted.set(value as object, inserted);
+    const beyondData = twin.beyondData(plain.state as Fields, this.#constants);
+    const isIdle = plain.state === state && beyondData === from?.beyondData;
+    if (isIdle && !this.keepsIdleSteps) {
+      from.twin = twin;
+      return { state, effects: plain.effects };
+    }
+    const history = { repeat, earlier, origin: earlier?.origin ?? state };
+    const next = { ...(plain.state as Fields) };
+    this.#positions.set(next, { history, beyondData, twin });
+    return { state: next, effects: plain.effects };
+  }
+
+  #rebuilt(program: Program, history: History | null, origin: Fields): Twin {
+    const twin = new Twin(program, origin);
+    this.#twins.push(twin);
+    const steps: History[] = [];
+    for (let step = history; step !== null; step = step.earlier) steps.push(step);
+    for (const { repeat } of steps.reverse()) repeat(twin);
+    this.repeats += steps.length;
+    return twin;
+  }
+
+  /** What distinguishes this state from an equal one, or undefined if it is not one that a twin has returned. */
+  beyondData(state: unknown): string | undefined {
+    return this.#positions.get(state as object)?.beyondData;
+  }
+
+  /** A disk that a twin has written, with its collections in the order of insertion. */
+  asInserted(disk: unknown): unknown {
+    return this.#savedAsInserted.get(disk as object) ?? disk;
+  }
+
+  /** Call this once pending promises have settled. @throws TwinError if a twin has gone on after its step. */
+  requireIdle(): void {
+    for (const twin of this.#twins) twin.requireIdle();
+  }
+
+  /** What the twins could try only on a sample of runs, as clauses that follow "assuming that". */
+  get assumptions(): readonly string[] {
+    const hidden = [...new Set([...this.#programs].flatMap(({ privateFields }) => privateFields))];
+    return [
+      ...(hidden.length === 0 ? [] : [`no step changes ${formatList(hidden)}, which a search cannot see`]),
+      ...[...this.sortedPlaces].map(
+        (place) => `the order in which a Set or a Map was filled, which shows in ${place}, does not matter`,
+      ),
+    ].map((clause) => `${clause} (checked on a sample only)`);
+  }
+}

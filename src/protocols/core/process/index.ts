@@ -1,0 +1,7 @@
+/** A protocol as a class: the base class, the pure step that is derived from it, and the twin with which that step must agree. */
+export { Process } from "./process.ts";
+export type { Program } from "./program.ts";
+export { forServers, protocolOf } from "./protocol-of.ts";
+export { RunTwins } from "./run-twins.ts";
+export { Twin, TwinError, type Comparison, type OrderPolicy } from "./twin.ts";
+export type { ProcessTypes } from "./types.ts";

@@ -1,0 +1,130 @@
+import { classOf, copyOf, formatValue, isObject } from "../data/index.ts";
+import type { NodeId } from "../nodes.ts";
+import {
+  currentContext,
+  type Context,
+  type Effect,
+  type ProtocolTypes,
+  type TimerSpan,
+} from "../protocol.ts";
+import type { Time } from "../time.ts";
+import type { FieldsOf, Handlers, Reply, TimerOf } from "./types.ts";
+
+/** What an instance can ask of the step that it is taking. */
+export interface Surroundings {
+  /** Its clock is read only on demand, because the checker qualifies its verdict on a step that reads it. */
+  readonly context: Context;
+  readonly n: number;
+  readonly effects: Effect<ProtocolTypes>[];
+  save(node: object): void;
+}
+
+/**
+ * A node, written as a class. Its fields are its state, and its method `onKind(fields, from)` handles the messages, client
+ * requests and timers of that kind. `onStart()`, if there is one, runs at every start. Pass the class to {@link protocolOf}.
+ *
+ * A field holds plain data, with a `Set` or a `Map` wherever you like, and a message holds only plain data.
+ * The first type argument is the class itself, from whose handlers the messages get their types.
+ *
+ * @example
+ * class Counter extends Process<Counter, number> {
+ *   static durable = ["count"] as const;
+ *   count = 0;
+ *   onAdd({ amount }: { amount: number }) {
+ *     this.count += amount;
+ *     this.save();
+ *     this.decide(this.count);
+ *   }
+ * }
+ */
+export abstract class Process<P, Decision = unknown> {
+  readonly #around: Surroundings;
+
+  /** Only {@link protocolOf} creates instances, so a subclass needs no constructor. */
+  constructor(around: never) {
+    this.#around = around;
+  }
+
+  /** The id of this node. */
+  get id(): NodeId {
+    return this.#around.context.self;
+  }
+
+  /** The number of nodes, not counting the clients that `withClients` adds. */
+  get n(): number {
+    return this.#around.n;
+  }
+
+  /** The time on this node's clock. */
+  get now(): Time {
+    return this.#around.context.now;
+  }
+
+  /** Lets a handler call `choose(this, options)`. */
+  get [currentContext](): Context {
+    return this.#around.context;
+  }
+
+  /**
+   * Sends the message `{ kind, ...fields }`, as its fields are at this moment. A class that has `onCall` answers its clients with
+   * `this.send(client, "reply", { sequence, result })`, and needs no handler for that.
+   */
+  send<Kind extends keyof Handlers<P> | Reply<P>["kind"]>(
+    to: NodeId,
+    kind: Kind,
+    ...[fields]: FieldsOf<P, Kind>
+  ): void {
+    this.#around.effects.push({ kind: "send", to, message: messageOf(kind, fields) });
+  }
+
+  /** Sends a message to every node, including this one. */
+  broadcast<Kind extends keyof Handlers<P>>(kind: Kind, ...fields: FieldsOf<P, Kind>): void {
+    for (let to = 0; to < this.n; to++) this.send(to, kind, ...fields);
+  }
+
+  /** Announces a result, such as a chosen value. */
+  decide(decision: Decision): void {
+    this.#around.effects.push({ kind: "decide", decision: copyOf(decision) });
+  }
+
+  /** Writes the fields that the class lists in `static durable` to disk, atomically. A restart resets all others. */
+  save(): void {
+    this.#around.save(this);
+  }
+
+  /** Starts or restarts a timer, whose expiry calls the handler of this kind. */
+  setTimer(kind: TimerOf<P>, after: TimerSpan): void {
+    this.#around.effects.push({ kind: "set-timer", timer: kind, after });
+  }
+
+  /** Stops a timer. */
+  cancelTimer(kind: TimerOf<P>): void {
+    this.#around.effects.push({ kind: "cancel-timer", timer: kind });
+  }
+}
+
+/** @throws TypeError if the handler would not receive these fields. */
+function messageOf(kind: unknown, fields: unknown): object {
+  if (fields !== undefined && !isSpreadable(fields)) {
+    const found = isObject(fields) && classOf(fields) !== null ? `a ${classOf(fields)}` : formatValue(fields);
+    throw new TypeError(
+      `The message ${formatValue(kind)} cannot be sent with ${found} as its fields. Send an object of plain data, such as { value }.`,
+    );
+  }
+  const message = { kind, ...copyOf(isObject(fields) && classOf(fields) !== null ? { ...fields } : fields) };
+  if (message.kind === kind) return message;
+  throw new TypeError(
+    `The message ${formatValue(kind)} cannot be sent with a field called \`kind\`, which selects the handler. ` +
+      `Put ${formatValue(fields)} into a field of its own, such as { payload }.`,
+  );
+}
+
+/** Whether an object's own fields are all the data that it has. */
+function isSpreadable(fields: unknown): fields is object {
+  if (!isObject(fields) || Array.isArray(fields)) return false;
+  if (classOf(fields) === null) return true;
+  const members = Object.values(Object.getOwnPropertyDescriptors(Object.getPrototypeOf(fields)));
+  return (
+    Object.prototype.toString.call(fields) === "[object Object]" && members.every((one) => "value" in one)
+  );
+}

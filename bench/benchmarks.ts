@@ -7,6 +7,7 @@ export const benchmarks: Readonly<Record<string, () => Promise<void>>> = {
   checker: async () => (await import("./checker.ts")).checker(),
   spin: async () => (await import("./spin/index.ts")).spin(),
   verdicts: async () => (await import("./verdicts/index.ts")).verdicts(),
+  classes: async () => (await import("./classes/index.ts")).classes(),
   "planted-bugs": async () => (await import("./planted-bugs.ts")).plantedBugTable(),
   "bad-steps": async () => (await import("./bad-steps.ts")).badSteps(),
   linearizability: async () => (await import("./linearizability.ts")).linearizability(),

@@ -5,6 +5,7 @@ import type {
   Observation,
   Script,
   Time,
+  Transition,
   ProtocolTypes,
   Protocol,
 } from "../../protocols/core/index.ts";
@@ -45,8 +46,8 @@ export interface RecordedCalls<V extends ProtocolTypes> {
     readonly input: Input<V>;
     readonly now: Time;
   }[];
-  /** The state that an outcome of one of these steps has returned. Equal states are the same object. */
-  stateAfter(step: RecordedCalls<V>["steps"][number], outcome: number): V["state"];
+  /** The results of one of these steps, in which equal states are the same object. */
+  outcomesOf(step: RecordedCalls<V>["steps"][number]): readonly Transition<V>[];
   /** The calls of `observe` of the property with this index. */
   observations(
     property: number,

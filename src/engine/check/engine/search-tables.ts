@@ -110,7 +110,7 @@ export class SearchTables<V extends ProtocolTypes> {
     const { stepper, monitors } = this;
     return {
       steps: stepper.recorded,
-      stateAfter: (step, outcome) => stepper.stateAfter(step, outcome),
+      outcomesOf: (step) => stepper.outcomesOf(step),
       observations: (property) => monitors.callsOf(property),
     };
   }

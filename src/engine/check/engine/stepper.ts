@@ -96,8 +96,8 @@ export class Stepper<V extends ProtocolTypes> {
   }
 
   /** @param step one of {@link recorded}. */
-  stateAfter(step: StepCall<V>, outcome: number): V["state"] {
-    return this.#states.value((step as RecordedStep<V>).next[outcome]!.state);
+  outcomesOf(step: StepCall<V>): readonly Transition<V>[] {
+    return (step as RecordedStep<V>).next.map((outcome) => this.#transitionOf(outcome));
   }
 
   /** The number of calls of `step`. */

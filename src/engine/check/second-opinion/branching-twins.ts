@@ -40,8 +40,6 @@ export class BranchingTwins implements Twins {
   repeats = 0;
   /** The first step since this was cleared in which the twin and the pure step differed in the order of an array. */
   permutation: TwinError | null = null;
-  /** Whether a step that changes nothing visible belongs to the history. Only a class with hidden state can tell. */
-  keepsIdleSteps = true;
   readonly #order: "fifo" | "any order";
   readonly #positions = new WeakMap<object, Position>();
   readonly #savedAsInserted = new WeakMap<object, Fields>();
@@ -61,8 +59,7 @@ export class BranchingTwins implements Twins {
     this.#programs.add(program);
     const from = input.kind === "start" ? undefined : this.#positions.get(state);
     const earlier = from?.history ?? null;
-    const twin = from?.twin ?? this.#rebuilt(program, earlier, earlier?.origin ?? state);
-    if (from !== undefined) from.twin = undefined;
+    const twin = this.#take(program, state, from);
     const ownInput =
       input.kind === "start" ? { ...input, persisted: this.asInserted(input.persisted) } : input;
     const { plain, permutation, repeat } = twin.compare(state, input, context, {
@@ -73,20 +70,43 @@ export class BranchingTwins implements Twins {
     this.permutation ??= permutation;
     for (const [value, inserted] of twin.savedAsInserted)
       this.#savedAsInserted.set(value as object, inserted);
-    const beyondData = twin.beyondData(plain.state as Fields, this.#constants);
-    const isIdle = plain.state === state && beyondData === from?.beyondData;
-    if (isIdle && !this.keepsIdleSteps) {
-      from.twin = twin;
-      return { state, effects: plain.effects };
-    }
+    const beyondData = twin.beyondData(this.#constants);
     const history = { repeat, earlier, origin: earlier?.origin ?? state };
     const next = { ...(plain.state as Fields) };
     this.#positions.set(next, { history, beyondData, twin });
     return { state: next, effects: plain.effects };
   }
 
-  #rebuilt(program: Program, history: History | null, origin: Fields): Twin {
-    const twin = new Twin(program, origin);
+  /**
+   * Lets `work` take steps in which the pure function changes nothing, all from the same state and on the same twin.
+   * Returns false if `work` does, or if the twin has changed or has saved an unsorted collection.
+   */
+  passing(work: (twins: Twins) => boolean): boolean {
+    const taken = new Map<Position | undefined, Twin>();
+    let isStill = true;
+    const hasPassed = work({
+      step: (program: Program, state: Fields, input, context) => {
+        this.repeats += 2;
+        const from = this.#positions.get(state);
+        const twin = taken.get(from) ?? taken.set(from, this.#take(program, state, from)).get(from)!;
+        const effects = twin.pass(state, input, context);
+        isStill &&= twin.savedAsInserted.size === 0;
+        return { state, effects };
+      },
+    });
+    for (const [from, twin] of taken) {
+      isStill &&= hasPassed && twin.isStill() && twin.beyondData(this.#constants) === from?.beyondData;
+      if (isStill) from!.twin = twin;
+    }
+    return isStill && hasPassed;
+  }
+
+  /** A twin that has come to this position, and is the caller's to move on. */
+  #take(program: Program, state: Fields, from: Position | undefined): Twin {
+    const { history = null, twin: waiting } = from ?? {};
+    if (from !== undefined) from.twin = undefined;
+    if (waiting !== undefined) return waiting;
+    const twin = new Twin(program, history?.origin ?? state);
     this.#twins.push(twin);
     const steps: History[] = [];
     for (let step = history; step !== null; step = step.earlier) steps.push(step);

@@ -4,7 +4,10 @@ import {
   dataKey,
   eachOutcome,
   groupedBy,
+  sameData,
   TwinError,
+  type Context,
+  type Twins,
   type Input,
   type Model,
   type NodeId,
@@ -47,13 +50,11 @@ export class ClassSteps<V extends ProtocolTypes> {
     const cost = (): number => twins.steps + costOfRepeat * twins.repeats;
     const byNode = groupedBy(this.#calls.steps, ({ node }) => node);
     const total = nodes.reduce((sum, node) => sum + (byNode.get(node)?.length ?? 0), 0);
-    twins.keepsIdleSteps = false;
     for (const node of nodes) {
       const steps = byNode.get(node) ?? [];
       const limit = cost() + (budget * steps.length) / total;
       muted(() => this.#explore(node, steps, () => cost() > limit));
     }
-    twins.keepsIdleSteps = true;
     return this.#isComplete && this.#tried.size === total;
   }
 
@@ -66,12 +67,12 @@ export class ClassSteps<V extends ProtocolTypes> {
     const queue = starts.map((step) => ({ state: initial, steps: [step], disk: diskOf(step.input) }));
     const versions = new Map<unknown, Set<string>>();
     for (const { state, steps: next, disk } of queue) {
-      for (const step of next) {
+      for (const step of this.#afterIdleSteps(state, next)) {
         checkpoint();
         if (isSpent()) return void (this.#isComplete = false);
         const input = step.input.kind === "start" ? { ...step.input, persisted: disk } : step.input;
         for (const [outcome, result] of this.#outcomesOf(step, state, input).entries()) {
-          const after = this.#calls.stateAfter(step, outcome);
+          const after = this.#calls.outcomesOf(step)[outcome]!.state;
           const version = this.#twins.beyondData(result.state);
           if (version !== undefined) this.covered.add(step);
           const known = versions.get(after) ?? versions.set(after, new Set()).get(after)!;
@@ -88,6 +89,38 @@ export class ClassSteps<V extends ProtocolTypes> {
           }
         }
       }
+    }
+  }
+
+  /** Most steps change nothing, and are tried together. Returns those that are left to compare one by one. */
+  #afterIdleSteps(state: V["state"], steps: readonly Step<V>[]): readonly Step<V>[] {
+    if (this.#twins.beyondData(state) === undefined) return steps;
+    const { idle = [], changing = [] } = Object.fromEntries(
+      groupedBy(steps, (step) => (this.#isIdle(step) ? "idle" : "changing")),
+    );
+    if (this.#twins.passing((twins) => idle.every((step) => this.#passes(step, state, twins)))) {
+      for (const step of idle) (this.#tried.add(step), this.covered.add(step));
+      return changing;
+    }
+    // One of them may have left hidden state for another.
+    idle.reduce((before, step) => this.#outcomesOf(step, before, step.input)[0]?.state ?? before, state);
+    return steps;
+  }
+
+  #isIdle(step: Step<V>): boolean {
+    const outcomes = this.#calls.outcomesOf(step);
+    return outcomes.length === 1 && outcomes[0]!.state === step.state;
+  }
+
+  #passes(step: Step<V>, state: V["state"], twins: Twins): boolean {
+    const [expected] = this.#calls.outcomesOf(step);
+    const context: Context = { self: step.node, now: step.now, choose: refuseToChoose, twins };
+    try {
+      const { answer } = callPurely(() => this.#model.protocol.step(state, step.input, context), step);
+      return answer.state === state && sameData(answer.effects, expected!.effects);
+    } catch {
+      // The step is compared on its own, which reports the error.
+      return false;
     }
   }
 
@@ -109,6 +142,10 @@ export class ClassSteps<V extends ProtocolTypes> {
     }
   }
 }
+
+const refuseToChoose = (): never => {
+  throw new RangeError("A step that chooses is compared on its own.");
+};
 
 const diskOf = <V extends ProtocolTypes>(input: Input<V>): V["persisted"] | null =>
   input.kind === "start" ? input.persisted : null;

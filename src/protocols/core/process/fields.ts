@@ -2,7 +2,16 @@
  * Converts between the fields of an instance and plain data, in which a `Set` or `Map` is an array of its entries. A field is restored
  * with the type of its initial value, unless the data's field `$types` says otherwise.
  */
-import { classOf, compareData, copyOf, isObject, isPlainObject, sameData, typesKey } from "../data/index.ts";
+import {
+  classOf,
+  compareData,
+  copyOf,
+  isFrozenCopy,
+  isObject,
+  isPlainObject,
+  sameData,
+  typesKey,
+} from "../data/index.ts";
 import { isSparseArray } from "../sparse-array.ts";
 
 export type Fields = Record<string, unknown>;
@@ -23,54 +32,75 @@ type Note = readonly [type: Collection | "data" | "undefined", ...path: (string 
 export function dataOf(fields: Fields, initial: Fields, order: Order, before: Fields = {}): Fields {
   const notes: Note[] = [];
   let data = before;
-  const set = (name: string, value: unknown): void => {
-    if (data === before) data = { ...before };
-    if (value === undefined) delete data[name];
-    else data[name] = value;
-  };
   for (const name in fields) {
     const value = fields[name];
-    if (typeof value === "function" && typeof initial[name] === "function") continue;
-    const type = isObject(value) ? collectionIn(value, initial[name]) : null;
-    if (value !== undefined && type !== collectionIn(initial[name])) notes.push([type ?? "data", name]);
-    let stored = type === null ? value : [...(value as Iterable<unknown>)];
-    if (sameData(stored, before[name]) && (type === null || order !== "sorted" || isSorted(stored))) continue;
-    if (isObject(stored)) stored = flatCopy(stored, type !== null, order, (note) => notes.push(note), name);
-    if (!sameData(stored, before[name])) set(name, stored);
+    const [first, old] = [initial[name], before[name]];
+    if (value === undefined || (typeof value === "function" && typeof first === "function")) continue;
+    const type = collectionIn(value, first);
+    if (type !== collectionIn(first, first)) notes.push([type ?? "data", name]);
+    if (type === null ? sameData(value, old) : hasEntries(value as Set<unknown>, old)) continue;
+    const stored = isObject(value) ? flatCopy(value, type, order, name, notes) : copyOf(value);
+    if (sameData(stored, old)) continue;
+    if (data === before) data = { ...before };
+    data[name] = stored;
   }
   for (const name in initial)
     if (fields[name] === undefined && initial[name] !== undefined) notes.push(["undefined", name]);
-  for (const name in before) if (name !== typesKey && !(name in fields)) set(name, undefined);
-  const types =
-    notes.length === 0
-      ? undefined
-      : `[${notes
-          .map((note) => JSON.stringify(note))
-          .sort()
-          .join()}]`;
-  if (types !== before[typesKey]) set(typesKey, types);
-  return data;
+  for (const name in before) {
+    if (fields[name] !== undefined || name === typesKey) continue;
+    if (data === before) data = { ...before };
+    delete data[name];
+  }
+  return notes.length === 0 && before[typesKey] === undefined ? data : withNotes(data, notes);
+}
+
+function withNotes(data: Fields, notes: readonly Note[]): Fields {
+  // An array has to be reached by its indices before it turns into a collection, so the longest paths come first.
+  const sorted = notes.toSorted((a, b) => b.length - a.length || compareData(a, b));
+  const [types, { [typesKey]: before, ...others }] = [JSON.stringify(sorted), data];
+  return types === before ? data : notes.length === 0 ? others : { ...others, [typesKey]: types };
+}
+
+function hasEntries(collection: Set<unknown>, entries: unknown): boolean {
+  if (!Array.isArray(entries) || entries.length !== collection.size) return false;
+  let at = 0;
+  for (const entry of collection) if (!sameData(entry, entries[at++])) return false;
+  return true;
 }
 
 /** Assigns a copy of the data to the fields of a new instance. */
 export function restore(fields: Fields, data: Fields): void {
-  const notes = data[typesKey] === undefined ? [] : (JSON.parse(data[typesKey] as string) as Note[]);
-  // An array has to be reached by its indices before it turns into a collection, so the longest paths come first.
-  notes.sort((a, b) => b.length - a.length);
+  const notes = data[typesKey] === undefined ? noNotes : (JSON.parse(data[typesKey] as string) as Note[]);
+  const copy = isFrozenCopy(data) ? thawed : copyOf;
   for (const name in data) {
     if (name === typesKey) continue;
     const initial = fields[name];
-    let [value, type]: [unknown, Note[0] | null] = [copyOf(data[name]), collectionIn(initial)];
+    const value = copy(data[name]);
+    let type: Note[0] | null = collectionIn(initial, initial);
     for (const [noted, field, ...path] of notes) {
       if (field !== name) continue;
       if (path.length === 0) type = noted;
       else reviveAt(value as Fields, path, noted);
     }
-    if ((type === "Set" || type === "Map") && Array.isArray(value))
-      value = likeInitial(revived(value, type), type, initial);
-    fields[name] = value;
+    const isCollection = (type === "Set" || type === "Map") && Array.isArray(value);
+    fields[name] = isCollection ? likeInitial(revived(value, type!), initial) : value;
   }
   for (const [type, name] of notes) if (type === "undefined") fields[name!] = undefined;
+}
+
+const noNotes: readonly Note[] = [];
+
+/** Like `copyOf`, for a search's state, which is known to be plain data. This is twice as fast, and it is half of the cost of a step. */
+function thawed(data: unknown): unknown {
+  if (!isObject(data) || isSparseArray(data)) return data;
+  if (Array.isArray(data)) {
+    const items: unknown[] = [];
+    for (let at = 0; at < data.length; at++) items.push(thawed(data[at]));
+    return items;
+  }
+  const record: Fields = {};
+  for (const key in data) record[key] = thawed(data[key]);
+  return record;
 }
 
 /** Whether the data contains an instance of a class that is not copied, and that two nodes would therefore share. */
@@ -85,10 +115,10 @@ export function holdsInstance(data: unknown, seen = new Set<object>()): boolean 
 }
 
 /** A subclass of `Set` or `Map` counts only where a new instance has one, from which it can be restored. */
-function collectionIn(value: unknown, initial: unknown = value): Collection | null {
-  if (!isObject(value) || Array.isArray(value) || isPlainObject(value)) return null;
-  const name = classOf(value);
-  if (name === "Set" || name === "Map") return name;
+function collectionIn(value: unknown, initial: unknown): Collection | null {
+  if (!isObject(value) || value.constructor === Object || Array.isArray(value)) return null;
+  const name = value.constructor === Map ? "Map" : value.constructor === Set ? "Set" : classOf(value);
+  if (name === "Set" || name === "Map" || name === null) return name;
   if (!isObject(initial) || Object.getPrototypeOf(initial) !== Object.getPrototypeOf(value)) return null;
   return value instanceof Map ? "Map" : value instanceof Set ? "Set" : null;
 }
@@ -101,54 +131,62 @@ function reviveAt(root: Fields, path: readonly (string | number)[], type: Note[0
   owner[path.at(-1)!] = revived(owner[path.at(-1)!], type);
 }
 
-const likeInitial = (collection: object, type: Collection, initial: unknown): object =>
-  collectionIn(initial) !== type || classOf(initial as object) === type
+/** Gives a collection the subclass of the field's initial value, if that has one. */
+const likeInitial = (collection: object, initial: unknown): object =>
+  initial?.constructor === collection.constructor || !(initial instanceof collection.constructor)
     ? collection
     : Object.assign(
         Object.setPrototypeOf(collection, Object.getPrototypeOf(initial) as object) as object,
         initial,
       );
 
-/** A copy of a field in which every collection is an array, and is reported with its path. */
+/** A copy of a field in which every collection is an array. The nested ones are added to the notes. */
 function flatCopy(
   value: object,
-  isCollection: boolean,
+  type: Collection | null,
   order: Order,
-  report: (note: Note) => void,
   name: string,
+  notes: Note[],
 ): unknown {
-  const copy = copyOf(value);
+  const original = type === null ? value : [...(value as Iterable<unknown>)];
+  const copy = copyOf(original);
   // An instance of a class, or data that contains itself, is not copied. A search rejects both.
-  if (copy === value) return value;
+  if (copy === original) return copy;
   const types = new Map<unknown, Collection>();
-  const sorted = (entries: unknown[]): unknown[] =>
-    order === "sorted" ? entries.sort(compareEntries) : entries;
-  const flatten = (data: unknown): unknown => {
-    const type = collectionIn(data, null);
-    const flat = type === null ? data : [...(data as Iterable<unknown>)];
-    for (const key of keysIn(flat))
-      if (isObject((flat as Fields)[key])) (flat as Fields)[key] = flatten((flat as Fields)[key]);
-    if (type !== null) types.set(sorted(flat as unknown[]), type);
-    return flat;
-  };
-  flatten(copy);
-  if (isCollection) sorted(copy as unknown[]);
-  const visit = (data: unknown, path: readonly (string | number)[]): void => {
-    if (types.has(data)) report([types.get(data)!, ...path]);
-    for (const key of keysIn(data)) visit((data as Fields)[key], [...path, key]);
-  };
-  if (types.size > 0) visit(copy, [name]);
+  flatten(copy, order, types);
+  if (type !== null && order === "sorted") (copy as unknown[]).sort(compareEntries);
+  if (types.size > 0) notes.push(...notesOn(copy, [name], types));
   return copy;
 }
+
+/** Replaces the collections within the data by arrays, whose types it records. */
+function flatten(data: unknown, order: Order, types: Map<unknown, Collection>): void {
+  for (const key of keysIn(data)) {
+    const part = (data as Fields)[key];
+    if (!isObject(part)) continue;
+    const type = collectionIn(part, null);
+    const flat = type === null ? part : [...(part as unknown as Iterable<unknown>)];
+    flatten(flat, order, types);
+    if (type === null) continue;
+    (data as Fields)[key] = order === "sorted" ? (flat as unknown[]).sort(compareEntries) : flat;
+    types.set(flat, type);
+  }
+}
+
+const notesOn = (
+  data: unknown,
+  path: readonly (string | number)[],
+  types: Map<unknown, Collection>,
+): Note[] => [
+  ...(types.has(data) ? [[types.get(data)!, ...path] as const] : []),
+  ...[...keysIn(data)].flatMap((key) => notesOn((data as Fields)[key], [...path, key], types)),
+];
 
 /** The keys under which a copy has parts of its own. */
 function keysIn(data: unknown): Iterable<string | number> {
   if (Array.isArray(data)) return data.keys();
   return isObject(data) && isPlainObject(data) && !isSparseArray(data) ? Object.keys(data) : [];
 }
-
-const isSorted = (entries: unknown): boolean =>
-  (entries as unknown[]).every((entry, at, all) => at === 0 || compareEntries(all[at - 1], entry) <= 0);
 
 /** `compareData` orders numbers as text, which would put 10 before 9. */
 function compareEntries(a: unknown, b: unknown): number {

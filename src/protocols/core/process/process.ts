@@ -1,3 +1,4 @@
+import { isRecord } from "../../../text/index.ts";
 import { classOf, copyOf, formatValue, isObject } from "../data/index.ts";
 import type { NodeId } from "../nodes.ts";
 import {
@@ -105,13 +106,7 @@ export abstract class Process<P, Decision = unknown> {
 
 /** @throws TypeError if the handler would not receive these fields. */
 function messageOf(kind: unknown, fields: unknown): object {
-  if (fields !== undefined && !isSpreadable(fields)) {
-    const found = isObject(fields) && classOf(fields) !== null ? `a ${classOf(fields)}` : formatValue(fields);
-    throw new TypeError(
-      `The message ${formatValue(kind)} cannot be sent with ${found} as its fields. Send an object of plain data, such as { value }.`,
-    );
-  }
-  const message = { kind, ...copyOf(isObject(fields) && classOf(fields) !== null ? { ...fields } : fields) };
+  const message = { kind, ...copyOf(fields?.constructor === Object ? fields : recordOf(kind, fields)) };
   if (message.kind === kind) return message;
   throw new TypeError(
     `The message ${formatValue(kind)} cannot be sent with a field called \`kind\`, which selects the handler. ` +
@@ -119,12 +114,19 @@ function messageOf(kind: unknown, fields: unknown): object {
   );
 }
 
-/** Whether an object's own fields are all the data that it has. */
-function isSpreadable(fields: unknown): fields is object {
-  if (!isObject(fields) || Array.isArray(fields)) return false;
-  if (classOf(fields) === null) return true;
-  const members = Object.values(Object.getOwnPropertyDescriptors(Object.getPrototypeOf(fields)));
-  return (
-    Object.prototype.toString.call(fields) === "[object Object]" && members.every((one) => "value" in one)
+/** An instance of a class can be sent if its own fields are all the data that it has. */
+function recordOf(kind: unknown, fields: unknown): object {
+  const type = isObject(fields) ? classOf(fields) : null;
+  if (fields === undefined || (isRecord(fields) && (type === null || hasOnlyOwnData(fields))))
+    return { ...fields };
+  throw new TypeError(
+    `The message ${formatValue(kind)} cannot be sent with ${type === null ? formatValue(fields) : `a ${type}`} as its fields. ` +
+      "Send an object of plain data, such as { value }.",
   );
 }
+
+const hasOnlyOwnData = (instance: object): boolean =>
+  Object.prototype.toString.call(instance) === "[object Object]" &&
+  Object.values(Object.getOwnPropertyDescriptors(Object.getPrototypeOf(instance))).every(
+    (member) => "value" in member,
+  );

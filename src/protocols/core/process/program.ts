@@ -125,12 +125,15 @@ export class Instance implements Surroundings {
       throw new TypeError(
         `${Class.name} calls save(), so it must list the fields to save, as in: static durable = ["votedFor"] as const`,
       );
-    const durableIn = (fields: object): Fields =>
-      Object.fromEntries(durable.map((name) => [name, (fields as Fields)[name]]));
     // A constructor that saves has no instance to compare with yet.
-    const initial = durableIn(node === this.fields ? this.#program.initialFields(this.context.self) : node);
-    const value = dataOf(durableIn(node), initial, "sorted");
-    this.onSave?.(value, dataOf(durableIn(node), initial, "as inserted", value));
+    const first = node === this.fields ? this.#program.initialFields(this.context.self) : (node as Fields);
+    const [fields, initial]: [Fields, Fields] = [{}, {}];
+    for (const name of durable) {
+      fields[name] = (node as Fields)[name];
+      initial[name] = first[name];
+    }
+    const value = dataOf(fields, initial, "sorted");
+    this.onSave?.(value, dataOf(fields, initial, "as inserted", value));
     this.effects.push({ kind: "persist", value });
   }
 
@@ -144,28 +147,35 @@ export class Instance implements Surroundings {
   }
 
   #call(input: Input<V>): void {
-    const { name } = this.#program.Class;
+    const { Class } = this.#program;
     const given =
       input.kind === "message"
         ? input.message
         : input.kind === "request"
           ? input.request
           : { kind: input.kind === "timer" ? input.timer : "start" };
-    const { kind, ...fields } = isRecord(given) ? copyOf(given) : { kind: undefined };
+    const kind = isRecord(given) ? given["kind"] : undefined;
     if (typeof kind !== "string")
       throw new TypeError(
-        `${name} got the ${input.kind} ${formatValue(given)}, which has no kind to select a handler.`,
+        `${Class.name} got the ${input.kind} ${formatValue(given)}, which has no kind to select a handler.`,
       );
     const method = handlerFor(kind);
     const handler = this.fields[method];
     if (typeof handler !== "function")
-      throw new TypeError(`${name} has no method ${method} for the ${input.kind} ${formatValue(given)}.`);
+      throw new TypeError(
+        `${Class.name} has no method ${method} for the ${input.kind} ${formatValue(given)}.`,
+      );
+    const fields: Fields = {};
+    for (const name in given as Fields) {
+      const value = (given as Fields)[name];
+      if (name !== "kind" && value !== undefined) fields[name] = copyOf(value);
+    }
     const result: unknown = handler.call(
       this.fields,
       fields,
       input.kind === "message" ? input.from : this.context.self,
     );
-    if (result instanceof Promise) throw asyncError(this.#program.Class, method);
+    if (result instanceof Promise) throw asyncError(Class, method);
   }
 }
 

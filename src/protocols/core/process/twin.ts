@@ -1,7 +1,8 @@
 /** A class means what JavaScript says that it means. The pure step is only a faithful copy of it if it agrees with a twin. */
 import { formatList } from "../../../text/index.ts";
-import { copyOf, isObject, sameData } from "../data/index.ts";
+import { copyOf, sameData } from "../data/index.ts";
 import type { Chooser, Context, Input, ProtocolTypes, Transition } from "../protocol.ts";
+import { beyondData } from "./beyond-data.ts";
 import { differenceOf, keyOf, type Difference, type Outcome } from "./difference.ts";
 import type { Fields } from "./fields.ts";
 import type { Instance, Program } from "./program.ts";
@@ -64,6 +65,7 @@ export class Twin {
   #instance: Instance | undefined;
   /** The instance of the latest pure step. */
   #copy: Instance | undefined;
+  #passing: Instance | undefined;
   /** The fields after the latest step, with their collections in the order of insertion. */
   #inserted: Fields;
   /** What the twin has saved in its latest step, if the order of insertion differs from the sorted one. */
@@ -144,41 +146,25 @@ export class Twin {
   }
 
   /**
-   * Describes what a copy of the fields loses: the order of insertion, the `undefined` fields of records, and the objects that are
-   * constants or occur twice. Twins in equal states with equal descriptions behave alike, unless they have state outside their fields.
-   *
-   * @param constants numbers the objects that a twin and a copy have both been seen to hold.
+   * Takes a step in which the pure function changes nothing, several times faster than {@link compare}. The caller compares the effects,
+   * and asks {@link isStill} after a batch of such steps.
    */
-  beyondData(state: Fields, constants: Map<object, number>): string {
-    const inCopy = new Set<object>();
-    const collect = (data: object): void => {
-      for (const part of partsOf(data))
-        if (isObject(part) && inCopy.size < inCopy.add(part).size) collect(part);
-    };
-    collect(this.#copy!.fields);
-    const numbers = new Map<object, number>();
-    let [count, text] = [0, sameData(this.#inserted, state) ? "" : keyOf(this.#inserted, false)];
-    const visit = (data: object): void => {
-      for (const part of partsOf(data)) {
-        count++;
-        if (part === undefined) text += ` ${count}`;
-        if (!isObject(part)) continue;
-        if (inCopy.has(part) && !constants.has(part)) constants.set(part, -1 - constants.size);
-        const known = constants.get(part) ?? numbers.get(part);
-        if (known !== undefined) text += ` ${count}=${known}`;
-        else {
-          numbers.set(part, count);
-          visit(part);
-        }
-      }
-    };
-    visit(this.#instance!.fields);
-    return text;
+  pass(state: Fields, input: Input<V>, context: Context): Transition<V>["effects"] {
+    // This copy serves only to reveal the constants that the steps assign.
+    (this.#passing ??= this.#program.instanceFor(state, input, context)).handle(input, context);
+    return this.#take(input, context);
+  }
+
+  isStill(): boolean {
+    [this.#copy, this.#passing] = [this.#passing, undefined];
+    return this.#instance!.data("as inserted", this.#inserted) === this.#inserted;
+  }
+
+  /** See {@link beyondData}. */
+  beyondData(constants: Map<object, number>): string {
+    return beyondData(this.#instance!.fields, this.#copy!.fields, constants);
   }
 }
-
-const partsOf = (data: object): Iterable<unknown> =>
-  Symbol.iterator in data ? (data as Iterable<unknown>) : Object.values(data);
 
 function attempt(step: () => Outcome): Outcome {
   try {

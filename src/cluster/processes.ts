@@ -12,11 +12,15 @@ import type { NodeId } from "../protocols/core/index.ts";
 export class Processes {
   readonly folder = mkdtempSync(join(tmpdir(), "paxoslab-cluster-"));
   readonly #children = new Map<NodeId, ChildProcess>();
+  /** Recorded here, because an exit status does not say who killed a process. */
+  readonly #killed = new WeakSet<ChildProcess>();
   readonly #watchdog: ChildProcess;
   readonly #failed = Promise.withResolvers<never>();
   /** Rejects when the cluster has failed. */
   readonly failure = this.#failed.promise;
   protected readonly fail = this.#failed.reject;
+  /** Once this is true, no process may be started, because nothing would stop it. */
+  protected isEnding = false;
 
   constructor() {
     // Detached, so that signals to this program's process group do not reach the watchdog.
@@ -73,8 +77,16 @@ export class Processes {
   async kill(nodes: readonly NodeId[]): Promise<void> {
     const children = nodes.flatMap((node) => this.#children.get(node) ?? []);
     const ended = children.map((child) => once(child, "exit"));
-    for (const child of children) child.kill("SIGKILL");
+    for (const child of children) {
+      this.#killed.add(child);
+      child.kill("SIGKILL");
+    }
     await Promise.all(ended);
+  }
+
+  /** Whether `kill` ended this process, for the nemesis or at the end of the run. */
+  protected wasKilled(child: ChildProcess): boolean {
+    return this.#killed.has(child);
   }
 
   protected signal(nodes: readonly NodeId[], signal: "SIGSTOP" | "SIGCONT"): void {
@@ -82,11 +94,19 @@ export class Processes {
   }
 
   async end(): Promise<void> {
+    this.isEnding = true;
     await this.kill(this.running);
     const watchdogExited = once(this.#watchdog, "exit");
     this.#watchdog.stdin?.end();
     await watchdogExited;
   }
+}
+
+/** Describes the end of a process that the cluster did not kill. On Windows, a kill from outside appears as an exit code. */
+export function describeUnexpectedExit(node: NodeId, { exitCode, signalCode }: ChildProcess): string {
+  return signalCode === null
+    ? `Node ${node} exited unexpectedly with exit code ${exitCode}.`
+    : `Node ${node} was killed by ${signalCode}, which did not come from the nemesis.`;
 }
 
 /** The path of an entry point in this folder, which is TypeScript in the sources and JavaScript in the package. */

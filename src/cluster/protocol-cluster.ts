@@ -9,7 +9,7 @@ import type { Servers } from "../tools/protocol-file/servers.ts";
 import { listenToGuard, overrunText, ranOutOfMemory } from "../tools/step-guard/index.ts";
 import { connectTo, frame, onFrames } from "./node/links.ts";
 import type { FromNode, Hello, ProtocolSource, ServiceName, ToNode } from "./node/messages.ts";
-import { entry, Processes } from "./processes.ts";
+import { describeUnexpectedExit, entry, Processes } from "./processes.ts";
 import { NodeFailed, type LinkFault, type NumberedCommand, type Reply, type Target } from "./target.ts";
 
 interface PendingRequest {
@@ -106,7 +106,6 @@ class ProtocolCluster extends Processes implements Target {
   readonly #stalled = new Set<NodeId>();
   /** When each running node last sent a message to this process, which it does several times a second between its steps. */
   readonly #heardAt = new Map<NodeId, number>();
-  #isEnding = false;
   #starts = 0;
   #description = "";
 
@@ -132,7 +131,7 @@ class ProtocolCluster extends Processes implements Target {
   }
 
   async restart(nodes: readonly NodeId[]): Promise<void> {
-    if (this.#isEnding) return;
+    if (this.isEnding) return;
     // Wait for all of them before sending the ports, because a node that started alone would campaign in vain.
     await Promise.all(
       nodes.filter((node) => this.processOf(node) === undefined).map((node) => this.#start(node)),
@@ -189,12 +188,11 @@ class ProtocolCluster extends Processes implements Target {
   }
 
   #isSilentSince(nodes: readonly NodeId[], since: number): boolean {
-    if (this.#isEnding || this.#options.signal?.aborted === true) return false;
+    if (this.isEnding || this.#options.signal?.aborted === true) return false;
     return nodes.some((node) => (this.#heardAt.get(node) ?? Infinity) < since);
   }
 
   override async end(): Promise<void> {
-    this.#isEnding = true;
     this.#gateway.close();
     await super.end();
   }
@@ -210,7 +208,10 @@ class ProtocolCluster extends Processes implements Target {
       this.#sent[self] = 0;
       this.#stalled.delete(self);
     });
-    child.on("error", () => {});
+    child.on("error", (error) => {
+      if (child.pid === undefined)
+        this.fail(new NodeFailed(`Node ${self} could not be started: ${error.message}.`));
+    });
     const listening = new Promise<void>((resolve) => {
       child.once("exit", resolve);
       child.on("message", (message: FromNode) => {
@@ -234,9 +235,15 @@ class ProtocolCluster extends Processes implements Target {
   }
 
   async #watch(self: NodeId, child: ChildProcess): Promise<void> {
+    // A node stops by itself when the nemesis has filled its disk.
+    let isDiskFull = false;
+    child.on("message", ({ kind }: FromNode) => (isDiskFull ||= kind === "full"));
+    // This resolves after the node's last message, so a failure that the node has explained itself takes precedence.
     const overrun = await listenToGuard(child).overrun;
     if (overrun !== null) this.fail(new NodeFailed(overrunText(overrun)));
     else if (ranOutOfMemory(child)) this.fail(new NodeFailed(`Node ${self} ran out of memory.`));
+    else if (!isDiskFull && !this.wasKilled(child))
+      this.fail(new NodeFailed(describeUnexpectedExit(self, child)));
     if (this.processOf(self) === undefined) this.#heardAt.delete(self);
   }
 

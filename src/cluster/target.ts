@@ -41,7 +41,7 @@ export interface Target {
 /** The outcome of a request. "refused" means that it definitely had no effect, whereas "no answer" leaves that open. */
 export type Reply = { readonly result: unknown } | "refused" | "no answer";
 
-/** The nodes' code failed to load, threw an exception or exited. The message is meant for the user. */
+/** The nodes' code failed to load or threw an exception, or a node exited unexpectedly. The message is meant for the user. */
 export class NodeFailed extends Error {
   override readonly name = "NodeFailed";
 }

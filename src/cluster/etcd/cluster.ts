@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { nodes as allNodes, type NodeId } from "../../protocols/core/index.ts";
-import { Processes, freePorts } from "../processes.ts";
+import { describeUnexpectedExit, Processes, freePorts } from "../processes.ts";
 import {
   type SystemOptions,
   NodeFailed,
@@ -64,15 +64,16 @@ class EtcdCluster extends Processes implements EtcdTarget {
     await this.restart(allNodes(this.nodes));
     const until = performance.now() + startTimeout;
     while (!(await this.#findLeader())) {
+      if (this.isEnding) return;
       if (performance.now() > until)
         throw new NodeFailed("The etcd servers did not elect a leader within a minute.");
       await sleep(100, undefined, { signal: this.#options.signal });
     }
-    this.#leaderPoll = setInterval(() => void this.#findLeader(), 500);
+    this.#leaderPoll = setInterval(() => void this.#findLeader(), 500).unref();
   }
 
   async restart(nodes: readonly NodeId[]): Promise<void> {
-    for (const node of nodes) if (this.processOf(node) === undefined) this.#start(node);
+    for (const node of nodes) this.#start(node);
   }
 
   presumedLeader(): NodeId {
@@ -108,6 +109,7 @@ class EtcdCluster extends Processes implements EtcdTarget {
   }
 
   #start(node: NodeId, attempts = 5): void {
+    if (this.isEnding || this.processOf(node) !== undefined) return;
     const child = this.start(node, "etcd", this.#flags(node), {
       stdio: ["ignore", "ignore", "pipe"],
       env: environment(),
@@ -116,12 +118,12 @@ class EtcdCluster extends Processes implements EtcdTarget {
     child.stderr?.on("data", (text: Buffer) => (log = (log + text.toString()).slice(-4_000)));
     child.on("error", (error) => this.fail(error));
     child.once("close", (code) => {
-      // A null code means that the process was killed by a signal, which only the nemesis does.
-      if (code === null) return;
-      if (attempts > 0 && log.includes("address already in use")) {
+      if (this.wasKilled(child)) return;
+      if (code !== null && attempts > 0 && log.includes("address already in use")) {
         setTimeout(() => this.#start(node, attempts - 1), 200);
       } else {
-        this.fail(new NodeFailed(`An etcd server exited unexpectedly with exit code ${code}: ${log.trim()}`));
+        const lastLines = log.trim() === "" ? "" : ` Its log ends with:\n${log.trim()}`;
+        this.fail(new NodeFailed(describeUnexpectedExit(node, child) + lastLines));
       }
     });
   }

@@ -37,6 +37,27 @@ describe("paxoslab cluster run --target etcd", needs(whyNoProgram("etcd", "etcd-
     expect(code).toBe(1);
   });
 
+  it("reports a server that is killed from outside while it is paused", needsLinux, async () => {
+    const { ended } = runs.start([...etcd, "--nemesis", "pause"]);
+    await expect.poll(() => runs.isSomePaused(), { interval: 50 }).toBe(true);
+    process.kill(runs.paused()[0]!, "SIGKILL");
+    const { code, err } = await ended;
+    expect(err).toMatch(/paxoslab: Node \d was killed by SIGKILL/);
+    expect(code).toBe(5);
+  });
+
+  it("stops waiting for a leader if a server is killed during start-up", needsLinux, async () => {
+    const { ended } = runs.start([...etcd, "--nemesis", "none"]);
+    process.kill(await runs.started("--name=node-1"), "SIGKILL");
+    const killedAt = performance.now();
+    const { code, err } = await ended;
+    expect(err).toContain("Node 1 was killed by SIGKILL");
+    expect(code).toBe(5);
+    // The wait for a leader would take a minute.
+    expect(performance.now() - killedAt).toBeLessThan(30_000);
+    expect(runs.alive()).toEqual([]);
+  });
+
   it("leaves nothing behind when it is killed", needsLinux, async () => {
     const { child, ended } = runs.start([...etcd, "--nemesis", "pause"]);
     await expect.poll(() => runs.isSomePaused(), { interval: 50 }).toBe(true);

@@ -1,13 +1,23 @@
 import { spawn, type ChildProcess } from "node:child_process";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { expect } from "vitest";
 import { program } from "../../support/program.ts";
 
 export interface Ran {
   readonly code: number | null;
   readonly out: string;
   readonly err: string;
+}
+
+/** Empty if the process has exited, or belongs to another user. */
+function readOfProcess(id: string, file: string): string {
+  try {
+    return readFileSync(`/proc/${id}/${file}`, "utf8");
+  } catch {
+    return "";
+  }
 }
 
 /** Runs `paxoslab cluster run …` in a folder of its own. All that it starts keeps its files there. */
@@ -41,21 +51,29 @@ export class ClusterRuns {
 
   /** On Linux: the processes that work in this folder, the paused ones too. */
   alive(): readonly string[] {
-    return readdirSync("/proc").filter((id) => {
-      if (!/^\d+$/.test(id)) return false;
-      try {
-        return readFileSync(`/proc/${id}/environ`, "utf8").includes(`TMPDIR=${this.folder}`);
-      } catch {
-        return false;
-      }
-    });
+    return readdirSync("/proc").filter(
+      (id) => /^\d+$/.test(id) && readOfProcess(id, "environ").includes(`TMPDIR=${this.folder}`),
+    );
   }
 
   isSomePaused(): boolean {
-    return this.alive().some((id) => {
-      const stat = existsSync(`/proc/${id}/stat`) ? readFileSync(`/proc/${id}/stat`, "utf8") : "";
-      return stat.includes(") T ");
-    });
+    return this.paused().length > 0;
+  }
+
+  paused(): readonly number[] {
+    return this.#having("stat", ") T ");
+  }
+
+  /** On Linux: waits for a process of this folder whose command line contains the text, and returns its id. */
+  async started(text: string): Promise<number> {
+    await expect.poll(() => this.#having("cmdline", text), { interval: 10 }).not.toEqual([]);
+    return this.#having("cmdline", text)[0]!;
+  }
+
+  #having(file: string, text: string): readonly number[] {
+    return this.alive()
+      .filter((id) => readOfProcess(id, file).includes(text))
+      .map(Number);
   }
 
   end(): void {

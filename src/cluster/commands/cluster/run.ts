@@ -100,7 +100,7 @@ async function startAndRun(
   try {
     cluster = await start(signal);
     signal.throwIfAborted();
-    return await runWithFaults(cluster, workload(), {
+    const run = await runWithFaults(cluster, workload(), {
       duration,
       nemesis,
       spared,
@@ -115,10 +115,12 @@ async function startAndRun(
           return `${time}, ${answered.toLocaleString("en")} responses${fault === null ? "" : `; ${fault}`}`;
         }),
     });
+    await cluster.end();
+    return run;
   } catch (error) {
+    // Ctrl-C also reaches the nodes, and one of them may exit before this process has handled the signal.
+    await cluster?.end();
     if (signal.aborted) return null;
     throw error;
-  } finally {
-    await cluster?.end();
   }
 }

@@ -73,6 +73,8 @@ export async function runWithFaults(
       workUnderFaults(target, clients, recorder, options),
       target.failure,
     ]);
+    // Interrupted clients give up, so their missing responses say nothing about the cluster.
+    options.signal?.throwIfAborted();
     const calls = recorder.calls.map((call) => workload.seen?.(call) ?? call);
     const specification = workload.specification(calls);
     const verdict = checkLinearizability(calls, specification);

@@ -81,4 +81,12 @@ describe("cluster run reports no failure", () => {
     expect(err).not.toContain("paxoslab:");
     expect(out).toMatch(/disk of node \d full[^]*Linearizable/);
   });
+
+  it("if it is interrupted during the final recovery", needsPosix, async () => {
+    const { child, ended } = await startFinalRecovery();
+    child.kill("SIGINT");
+    const { code, out, err } = await ended;
+    expect(err).not.toContain("paxoslab:");
+    expect([code, out]).toEqual([130, ""]);
+  });
 });

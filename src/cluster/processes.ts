@@ -6,6 +6,7 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { removeTemporary } from "../platform/runtime/index.ts";
 import type { NodeId } from "../protocols/core/index.ts";
 
 /** The processes of a cluster and their temporary folder. Both are removed by `end`, or when this process exits. */
@@ -15,6 +16,7 @@ export class Processes {
   /** Recorded here, because an exit status does not say who killed a process. */
   readonly #killed = new WeakSet<ChildProcess>();
   readonly #watchdog: ChildProcess;
+  readonly #watchdogExited: Promise<number | null>;
   readonly #failed = Promise.withResolvers<never>();
   /** Rejects when the cluster has failed. */
   readonly failure = this.#failed.promise;
@@ -29,6 +31,7 @@ export class Processes {
       detached: true,
       windowsHide: true,
     });
+    this.#watchdogExited = new Promise((resolve) => this.#watchdog.once("exit", resolve));
     this.#watchdog.stdin?.on("error", () => {});
     this.failure.catch(() => {});
   }
@@ -96,9 +99,9 @@ export class Processes {
   async end(): Promise<void> {
     this.isEnding = true;
     await this.kill(this.running);
-    const watchdogExited = once(this.#watchdog, "exit");
     this.#watchdog.stdin?.end();
-    await watchdogExited;
+    // A watchdog that was killed has not removed the folder.
+    if ((await this.#watchdogExited) !== 0) removeTemporary(this.folder);
   }
 }
 

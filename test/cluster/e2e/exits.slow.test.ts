@@ -89,4 +89,12 @@ describe("cluster run reports no failure", () => {
     expect(err).not.toContain("paxoslab:");
     expect([code, out]).toEqual([130, ""]);
   });
+
+  it("if its watchdog is killed, and still removes its files", needsLinux, async () => {
+    const { ended } = runs.start(["--nodes", "1", "--for", "1s", "--nemesis", "none"]);
+    process.kill(await runs.started("watchdog"), "SIGKILL");
+    const { code, out } = await ended;
+    expect([code, out]).toEqual([0, expect.stringContaining("Linearizable")]);
+    expect(runs.remains()).toEqual([]);
+  });
 });

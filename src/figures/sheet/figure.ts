@@ -1,5 +1,5 @@
 import type { Trace } from "../../engine/sim/index.ts";
-import type { ProtocolTypes, QuorumSystem, Time } from "../../protocols/core/index.ts";
+import type { ProtocolTypes, QuorumSystem, SheetBallot, Time } from "../../protocols/core/index.ts";
 import { formatList } from "../../text/index.ts";
 import type { SheetFigure } from "../figure.ts";
 import { displayable } from "../mime.ts";
@@ -28,12 +28,30 @@ export interface VoteSheetOptions {
   readonly rings?: readonly { readonly acceptor: string; readonly ballot: string; readonly text: string }[];
 }
 
+/** The option of `voteSheet` that depends on the type of the protocol's messages. */
+interface Translation<Message> {
+  /**
+   * For a Paxos with other names of messages or fields: returns the standard form of a message, or undefined if the sheet should
+   * leave it out.
+   */
+  readonly translate?: (message: Message) =>
+    | { readonly kind: "prepare"; readonly ballot: SheetBallot }
+    | {
+        readonly kind: "promise";
+        readonly ballot: SheetBallot;
+        readonly accepted: { readonly ballot: SheetBallot; readonly value: unknown } | null;
+      }
+    | { readonly kind: "accept" | "accepted"; readonly ballot: SheetBallot; readonly value: unknown }
+    | undefined;
+}
+
 const maxAcceptors = 15;
 
 /**
  * Draws a run of single-decree Paxos or Fast Paxos as a table of votes, with a row for each acceptor and a column for each ballot.
  * It says which ballots have chosen a value or still can, and marks a broken rule in red. All of this is derived from the
- * messages, so it also draws your own Paxos, if that has the messages *prepare*, *promise*, *accept* and *accepted*.
+ * messages, so it also draws your own Paxos. If its messages are not *prepare*, *promise*, *accept* and *accepted* with the
+ * usual fields, pass `translate`.
  *
  * @throws RangeError if the messages cannot be read, or there are more than 15 acceptors or 100 ballots.
  * @example
@@ -41,18 +59,16 @@ const maxAcceptors = 15;
  */
 export function voteSheet<V extends ProtocolTypes>(
   trace: Trace<V>,
-  options: VoteSheetOptions = {},
+  options: VoteSheetOptions & Translation<V["message"]> = {},
 ): SheetFigure {
-  const { seenBy, until = Infinity, quorums, labels = {}, rings = [] } = options;
-  const lens = lensFor(trace, quorums);
+  const { seenBy, until = Infinity, quorums, translate, labels = {}, rings = [] } = options;
+  const events = trace.events.filter(({ at }) => at <= until);
+  const lens = lensFor(trace, { quorums, translate, events });
   if (lens.voters.length > maxAcceptors)
     throw new RangeError(
       `voteSheet: a sheet has room for ${maxAcceptors} acceptors, but this run has ${lens.voters.length}.`,
     );
-  const history = historyOf(
-    { names: trace.names, events: trace.events.filter(({ at }) => at <= until) },
-    lens,
-  );
+  const history = historyOf({ names: trace.names, events }, lens);
   if (history.heads.length === 0)
     throw new RangeError("voteSheet: no ballot has begun in this part of the run.");
   const own = seenBy === undefined ? null : columnLabelled(seenBy, history);

@@ -42,7 +42,7 @@ export function randomRun(seed: number, count: number, roles: Partial<Roles<stri
 
 /** The observer's sheet, or that of the proposer of a column. */
 export function sheetOf(trace: Trace, column?: number): Sheet {
-  const history = historyOf(trace, lensFor(trace, undefined));
+  const history = historyOf(trace, lensFor(trace));
   return column === undefined ? observersSheet(history) : proposersSheet(history, column);
 }
 

@@ -1,9 +1,13 @@
 import { failedStep, shapeProblem, SizeGuard, stepLimits } from "../../engine/check/index.ts";
 import {
   formatThrown,
+  formatValue,
   isKnownPure,
+  isObject,
   markPure,
+  type NodeId,
   type Protocol,
+  type Transition,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import { truncate } from "../../text/index.ts";
@@ -37,10 +41,22 @@ export function guardedNode(protocol: Protocol<ProtocolTypes>): Protocol<Protoco
       if (!isRunnable(transition))
         throw fail(`\`step\` returned an invalid result, because ${shapeProblem(transition, Infinity)}`);
       limit += growthPerInput * sizes.sizeOf(input);
-      const problem = sizes.problem(transition, limit);
+      const problem = sizes.problem(transition, limit) ?? unsendable(transition, context.self);
       if (problem !== null) throw fail(problem);
       return transition;
     },
   };
   return isKnownPure(protocol) ? markPure(guarded) : guarded;
 }
+
+/** Messages travel as JSON, in which a collection would arrive as an empty object. */
+function unsendable({ effects }: Transition<ProtocolTypes>, self: NodeId): string | null {
+  const found = effects.find(
+    (effect) => effect.kind === "send" && effect.to !== self && holdsCollection(effect.message),
+  );
+  if (found?.kind !== "send") return null;
+  return `it sends ${truncate(formatValue(found.message), 2_000)}, but a message cannot hold a Set or a Map. Send an array of its entries.`;
+}
+
+const holdsCollection = (data: unknown): boolean =>
+  data instanceof Set || data instanceof Map || (isObject(data) && Object.values(data).some(holdsCollection));

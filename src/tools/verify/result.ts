@@ -201,7 +201,7 @@ export function headline<V extends ProtocolTypes>(verdict: VerificationResult<V>
 }
 
 /** The premises of a verdict that were not checked exhaustively. */
-const assuming = <V extends ProtocolTypes>({ assumptions = [] }: Report<V>): string =>
+export const assuming = <V extends ProtocolTypes>({ assumptions = [] }: Report<V>): string =>
   assumptions.length === 0 ? "" : `, assuming that ${assumptions.join(", and that ")}`;
 
 /** The caveat for hash compaction, in which fingerprints may collide. */

@@ -4,7 +4,14 @@ import { SettingError, type ProtocolTypes, type Script } from "../../protocols/c
 import { escapeXml, formatCount } from "../../text/index.ts";
 import { withDisplay, type Playback } from "../../figures/index.ts";
 import { NotebookProgress, resultHtml, verdictHtml } from "./display.ts";
-import { evidenceLines, headline, resultText, statesOf, type VerificationResult } from "./result.ts";
+import {
+  assuming,
+  evidenceLines,
+  headline,
+  resultText,
+  statesOf,
+  type VerificationResult,
+} from "./result.ts";
 import { verify, walk } from "./verify.ts";
 import { adversary } from "./walk.ts";
 
@@ -136,7 +143,7 @@ function findingOf<V extends ProtocolTypes>(
   if (gaps.length > 0) return doubt(gaps.join(" "));
   return {
     isInconclusive: false,
-    text: `Proved for ${name}: every property holds in all ${statesOf(report)}.`,
+    text: `Proved for ${name}: every property holds in all ${statesOf(report)}${assuming(report)}.`,
   };
 }
 

@@ -98,6 +98,28 @@ describe("paxoslab cluster run", () => {
     expect([code, out]).toEqual([0, expect.stringMatching(/ran Primary[^]*killed/)]);
   });
 
+  it.each([
+    [
+      "keeps state in a private field",
+      "this.send(0, 'count', { count: ++this.#count })",
+      "cannot include #count",
+    ],
+    ["sends a Map", "this.broadcast('count', { counts: new Map() })", "a message cannot hold a Set or a Map"],
+  ])("refuses a class that %s", async (_, statement, message) => {
+    await writeFile(
+      join(folder, "lossy.js"),
+      `import { Process, protocolOf } from "paxoslab/core";
+      class Lossy extends Process {
+        #count = 0;
+        onExecute() { ${statement}; }
+        onCount() {}
+      }
+      export const protocol = ({ nodes }) => protocolOf(Lossy, nodes);`,
+    );
+    const { code, out } = await run("lossy.js", "--for", "20s", "--nemesis", "none");
+    expect([code, out]).toEqual([5, expect.stringContaining(message)]);
+  });
+
   it("runs a model file with servers and clients, and detects the loss of unpersisted writes", async () => {
     const store = await readFile(new URL("../../../docs/example-protocol/store.ts", import.meta.url));
     await writeFile(join(folder, "store.ts"), store);

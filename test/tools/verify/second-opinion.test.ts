@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { resultText, verify, verifyInStages } from "../../../src/tools/verify/index.ts";
+import { headline, resultText, verify, verifyInStages } from "../../../src/tools/verify/index.ts";
 import { withSecondOpinion } from "../../../src/tools/verify/second-opinion.ts";
 import { unwatched } from "../../../src/tools/verify/step-watchdog.ts";
 import "../../../src/tools/vitest/index.ts";
@@ -135,4 +135,19 @@ test("the simulator judges the initial memory too, unless `violation` cannot rea
       ?.problem;
   expect(violationWith(neverEmpty)).toBe("nobody holds the token");
   expect(violationWith({ ...neverEmpty, initial: null })).toBeUndefined();
+});
+
+test("a verdict says if the second opinion's budget has not sufficed", async () => {
+  const marks = Array.from({ length: 6 }, () => ({ ids: [1] }));
+  // Equal constants give each state six versions, all of which have to be tried.
+  const counter = (size: number) =>
+    modelOf(1, { invariants: [() => true] }, ({ n = 0 }, input) => [
+      { n: Math.min(size, n + 1), ...marks[input.kind === "timer" ? Number(input.timer) : 0] },
+      ...marks.map((_, mark) => ({ ...timer, timer: String(mark) }) as never),
+    ]);
+  const firstLine = async (size: number) => headline(await verify(counter(size)));
+  expect(await firstLine(200)).toMatch(/^Held: .* within these bounds\.$/);
+  expect(await firstLine(1_000)).toContain(
+    "assuming that no step compares objects by identity (checked on a sample only)",
+  );
 });

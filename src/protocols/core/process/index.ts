@@ -3,5 +3,6 @@ export { Process } from "./process.ts";
 export type { Program } from "./program.ts";
 export { forServers, protocolOf } from "./protocol-of.ts";
 export { RunTwins } from "./run-twins.ts";
-export { Twin, TwinError, type Comparison, type OrderPolicy } from "./twin.ts";
+export { Twin, type Comparison, type OrderPolicy } from "./twin.ts";
+export { TwinError } from "./twin-error.ts";
 export type { ProcessTypes } from "./types.ts";

@@ -1,39 +1,13 @@
 /** A class means what JavaScript says that it means. The pure step is only a faithful copy of it if it agrees with a twin. */
-import { formatList } from "../../../text/index.ts";
 import { copyOf, sameData } from "../data/index.ts";
 import type { Chooser, Context, Input, ProtocolTypes, Transition } from "../protocol.ts";
 import { beyondData } from "./beyond-data.ts";
-import { differenceOf, keyOf, type Difference, type Outcome } from "./difference.ts";
+import { differenceOf, keyOf, type Outcome } from "./difference.ts";
 import type { Fields } from "./fields.ts";
 import type { Instance, Program } from "./program.ts";
+import { TwinError } from "./twin-error.ts";
 
 type V = ProtocolTypes;
-
-/** The pure step of a class does something else than the class. The message says what, and how to avoid it. */
-export class TwinError extends TypeError {
-  /** Where the difference shows, if its only cause is that the pure step sorts collections. */
-  readonly sortedPlace: string | null;
-
-  constructor(program: Program, { place, text }: Difference, isDueToOrder: boolean) {
-    const { name } = program.Class;
-    super(
-      isDueToOrder
-        ? `${name} depends on the order in which a Set or a Map was filled: ${text}. A copy has its entries sorted, so ` +
-            "keep an array where the order matters, or sort the entries before you use them."
-        : `${name} behaves differently when its fields are copied between steps, as they are in a search: ${text}. ${adviceFor(program)}`,
-    );
-    this.sortedPlace = isDueToOrder ? place : null;
-  }
-}
-
-function adviceFor({ privateFields }: Program): string {
-  if (privateFields.length > 0)
-    return `A copy cannot include ${formatList(privateFields)}, so write \`private\` in place of the #.`;
-  return (
-    "Keep all state in the instance's own fields, and not in a closure, a promise or a variable of the module. A copy loses the identity " +
-    "of an object, so compare objects, including constants, with `sameData`, and do not change one object through two fields."
-  );
-}
 
 /** One step, as the pure function takes it and as the twin does. */
 export interface Comparison {
@@ -81,12 +55,7 @@ export class Twin {
   compare(state: Fields, input: Input<V>, context: Context, options: ComparisonOptions): Comparison {
     const { order, ownInput = input, quietly = (work) => work() } = options;
     const [program, before, choices] = [this.#program, this.#inserted, new Choices(context)];
-    const pure = attempt(() => {
-      const recording = choices.recording();
-      this.#copy = program.instanceFor(state, input, recording);
-      const effects = this.#copy.handle(input, recording);
-      return { state: this.#copy.data("sorted", state), effects, offered: choices.offered };
-    });
+    const pure = attempt(() => this.#onCopy(state, input, choices, choices.recording()));
     const plain = quietly(() =>
       attempt(() => {
         const effects = this.#take(ownInput, choices.repeating());
@@ -103,25 +72,31 @@ export class Twin {
       twin.#inserted = inserted;
     };
     if (difference === null) return { pure, plain, permutation: null, repeat } as Comparison;
+    const repeats = (expected: Outcome, from: Fields, on: Input<V>): boolean => {
+      const again = quietly(() => attempt(() => this.#onCopy(from, on, choices, choices.repeating(), {})));
+      return "error" in expected ? "error" in again : keyOf(again, false) === keyOf(expected, false);
+    };
     // If a copy that keeps the order of insertion does what the twin did, then sorting is the only cause.
-    const unsorted = quietly(() =>
-      attempt(() => {
-        const repeating = choices.repeating();
-        const instance = program.instanceFor(before, ownInput, repeating);
-        const effects = instance.handle(ownInput, repeating);
-        return { state: instance.data("sorted"), effects, offered: choices.offered };
-      }),
-    );
-    const isDueToOrder =
-      "error" in plain ? "error" in unsorted : keyOf(unsorted, false) === keyOf(plain, false);
-    if (isDueToOrder && order === "sorted") {
+    const cause = !repeats(pure, state, input)
+      ? "nondeterminism"
+      : repeats(plain, before, ownInput)
+        ? "sorting"
+        : "copying";
+    if (cause === "sorting" && order === "sorted") {
       if ("error" in pure) throw pure.error;
       [this.#instance, this.#inserted] = [undefined, pure.state as Fields];
       return { pure, plain: pure, permutation: null, repeat };
     }
-    const error = new TwinError(program, difference, isDueToOrder);
-    if (!isDueToOrder || !difference.isPermutation) throw error;
+    const error = new TwinError(program, difference, cause);
+    if (cause !== "sorting" || !difference.isPermutation) throw error;
     return { pure, plain, permutation: error, repeat } as Comparison;
+  }
+
+  /** @param like a state whose collections are sorted, with which the result shares what it can. */
+  #onCopy(state: Fields, input: Input<V>, choices: Choices, context: Context, like = state): Outcome {
+    const copy = (this.#copy = this.#program.instanceFor(state, input, context));
+    const effects = copy.handle(input, context);
+    return { state: copy.data("sorted", like), effects, offered: choices.offered };
   }
 
   #take(input: Input<V>, context: Context): Transition<V>["effects"] {
@@ -141,7 +116,7 @@ export class Twin {
     throw new TwinError(
       this.#program,
       { ...difference, text: `after its handler has returned, ${difference.text}` },
-      false,
+      "copying",
     );
   }
 

@@ -2,7 +2,16 @@ import { describe, expect, expectTypeOf, test } from "vitest";
 import { player } from "../../../../src/figures/player/index.ts";
 import { steadyNetwork } from "../../../../src/course/scenarios/index.ts";
 import { simulate } from "../../../../src/engine/sim/index.ts";
+import { withClients, type Model, type WithClients } from "../../../../src/engine/check/index.ts";
 import {
+  linearizability,
+  register,
+  type RegisterOperation,
+} from "../../../../src/protocols/properties/index.ts";
+import { verify } from "../../../../src/tools/verify/index.ts";
+import {
+  choose,
+  formatData,
   milliseconds,
   Process,
   protocolOf,
@@ -111,6 +120,59 @@ test("the types follow from the fields and the handlers", () => {
   expect(protocolOf(Wrong, 1).name).toBe("Wrong");
 });
 
+test("a state shows nested collections as sorted arrays, and so does its type", () => {
+  class Nested extends Process<Nested> {
+    votes: Set<number> | null = null;
+    rounds = new Map<string, { heard: Set<number> }>();
+    onFill() {
+      this.votes = new Set([2, 1]);
+      this.rounds.set("b", { heard: new Set([10, 9]) }).set("a", { heard: new Set() });
+    }
+  }
+  const nested = protocolOf(Nested, 1);
+  const { state } = nested.step(nested.initial(0), { kind: "request", request: { kind: "fill" } }, context);
+  expect([state.votes, state.rounds]).toEqual([
+    [1, 2],
+    [
+      ["a", { heard: [] }],
+      ["b", { heard: [9, 10] }],
+    ],
+  ]);
+  expectTypeOf(state.votes).toEqualTypeOf<readonly number[] | null>();
+  expectTypeOf(state.rounds[0]![1].heard).toEqualTypeOf<readonly number[]>();
+  expect(formatData(state)).not.toContain("$types");
+});
+
+test("a class answers clients and makes choices, and may have its own `reply` and `choose`", async () => {
+  class Register extends Process<Register> {
+    static durable = ["value"] as const;
+    private value = 0;
+    onCall(
+      { sequence, operation }: { sequence: number; operation: RegisterOperation<number> },
+      client: NodeId,
+    ) {
+      if (operation.kind === "write") this.value = this.choose(operation.value);
+      this.reply(client, sequence, operation.kind === "write" ? "ok" : this.value);
+    }
+    private choose(value: number) {
+      return choose(this, [value, 7]);
+    }
+    private reply(client: NodeId, sequence: number, result: unknown) {
+      this.send(client, "reply", { sequence, result });
+      // @ts-expect-error A reply needs its sequence number.
+      return () => this.send(client, "reply", { result });
+    }
+  }
+  const { counterexample } = await verify({
+    ...withClients(protocolOf(Register, 1), {
+      servers: 1,
+      clients: { A: [{ kind: "write", value: 1 }, { kind: "read" }] },
+    }),
+    properties: [linearizability(register(0))],
+  } satisfies Model<WithClients<ProcessTypes<Register>>>);
+  expect(counterexample?.run.decisions.map(({ decision }) => decision)).toEqual(["ok", 7]);
+});
+
 describe("says what is wrong with", () => {
   class Misspelt extends Process<Misspelt> {
     static durable = ["cuont"];
@@ -119,6 +181,12 @@ describe("says what is wrong with", () => {
   class Hasty extends Process<Hasty> {
     onSave() {
       this.save();
+    }
+    onTell({ payload }: { payload: never }) {
+      this.send(0, "tell", payload);
+    }
+    onHelp() {
+      void this.onWait();
     }
     async onWait() {
       await Promise.resolve(this.id);
@@ -132,6 +200,19 @@ describe("says what is wrong with", () => {
     ["an unknown durable field", () => protocolOf(Misspelt as never, 3), 'Misspelt.durable lists "cuont"'],
     ["a write without durable fields", () => ask({ kind: "save" }), "must list the fields to save"],
     ["an async handler", () => ask({ kind: "wait" }), "Hasty.onWait must not be async"],
+    ["a call of an async method", () => ask({ kind: "help" }), "Hasty.onWait must not be async"],
+    [
+      "a number as a payload",
+      () => ask({ kind: "tell", payload: 5 }),
+      'message "tell" cannot be sent with 5',
+    ],
+    ["an array as a payload", () => ask({ kind: "tell", payload: [5] }), "cannot be sent with [5]"],
+    ["a Map as a payload", () => ask({ kind: "tell", payload: new Map() }), "cannot be sent with a Map"],
+    [
+      "a payload with another kind",
+      () => ask({ kind: "tell", payload: { kind: "save" } }),
+      "a field called `kind`",
+    ],
     ["an unknown kind", () => ask({ kind: "fly" }), "Hasty has no method onFly for the request"],
     ["a request without a kind", () => ask("fly"), "which has no kind"],
   ])("%s", (_, act, message) => expect(act).toThrow(message));

@@ -1,48 +1,39 @@
 // @ts-check
 import { withClients } from "paxoslab/check";
-import { unchanged } from "paxoslab/core";
+import { Process, protocolOf } from "paxoslab/core";
 import { linearizability, register } from "paxoslab/properties";
 
 // A server keeps a number. Clients write it and read it. A client that gets no reply in time calls again.
 // Question: does a client always read what was written last?
 
+/** @import { Model, WithClients } from "paxoslab/check" */
+/** @import { NodeId, ProcessTypes } from "paxoslab/core" */
 /** @typedef {{ readonly kind: "read" } | { readonly kind: "write", readonly value: number }} Operation */
 
 /**
- * What a server knows, hears and says, and writes to its disk.
+ * A server's fields are its state, and a message of the kind `call` is handled by its method `onCall`.
  *
- * @typedef {object} Store
- * @property {{ readonly value: number }} state
- * @property {import("paxoslab/check").ClientCall<Operation> | import("paxoslab/check").ClientReply<number | "ok">} message
- * @property {never} request
- * @property {{ readonly value: number }} persisted
- * @property {never} timer
- * @property {never} decision
+ * @extends {Process<Server>}
  */
+class Server extends Process {
+  /** The fields that `this.save()` writes to disk. A restart resets whatever has not been saved. */
+  static durable = ["value"];
+  value = 0;
 
-/**
- * `step` gets the state of a server and what happens to it. It returns the next state and what the server does.
- *
- * @type {import("paxoslab/core").Protocol<Store>}
- */
-const server = {
-  name: "store",
-  initial: () => ({ value: 0 }),
-  step(state, input) {
-    if (input.kind === "start") return unchanged(input.persisted ?? state);
-    if (input.kind !== "message" || input.message.kind !== "call") return unchanged(state);
-    const { sequence, operation } = input.message;
-    const isWrite = operation.kind === "write";
-    const next = isWrite ? { value: operation.value } : state;
-    const result = isWrite ? "ok" : state.value;
-    return {
-      state: next,
-      effects: [{ kind: "send", to: input.from, message: { kind: "reply", sequence, result } }],
-    };
-  },
-};
+  /**
+   * @param {{ sequence: number, operation: Operation }} call
+   * @param {NodeId} client
+   */
+  onCall({ sequence, operation }, client) {
+    if (operation.kind === "write") this.value = operation.value;
+    const result = operation.kind === "write" ? "ok" : this.value;
+    this.send(client, "reply", { sequence, result });
+  }
+}
 
-/** @satisfies {import("paxoslab/check").Model<import("paxoslab/check").WithClients<Store>>} */
+const server = { ...protocolOf(Server, 1), name: "store" };
+
+/** @satisfies {Model<WithClients<ProcessTypes<Server>>>} */
 const model = {
   ...withClients(server, {
     servers: 1,

@@ -15,10 +15,13 @@ it(`${page} leads from one bug to the next, and to a protocol that holds`, async
 
   expect(expectOutput(create!, project)).toBe(0);
   expect(expectOutput(firstBug!, project)).toBe(1);
-  applyDiffs(store, diffs.slice(0, 3));
+  applyDiffs(store, diffs.slice(0, 2));
   expect(expectOutput(firstFix!, project)).toBe(0);
-  applyDiffs(store, diffs.slice(3, 4));
+  applyDiffs(store, diffs.slice(2, 3));
   expect(expectOutput(secondBug!, project)).toBe(1);
+  // With `save` alone, a restart forgets the sequence numbers.
+  applyDiffs(store, diffs.slice(3, 4));
+  expect(expectOutput({ ...secondBug!, output: "Violated: …read → 1…" }, project)).toBe(1);
   applyDiffs(store, diffs.slice(4));
   expect(expectOutput(secondFix!, project)).toBe(0);
 

@@ -98,7 +98,7 @@ describe("a model whose clients are made by `withClients`", () => {
     const path = await file(
       "named.ts",
       code
-        .replace("const server:", "export const protocol:")
+        .replace("const server =", "export const protocol =")
         .replace("withClients(server", "withClients(protocol"),
     );
     expect(await verdictOn(path)).toMatch(/^Violated: linearizability/);

@@ -1,38 +1,33 @@
 import type { Model } from "paxoslab/check";
-import type { Protocol } from "paxoslab/core";
+import { Process, protocolOf, type ProcessTypes } from "paxoslab/core";
 
-interface Desks {
-  readonly state: "waiting" | "served" | "idle";
-  readonly message: "please" | "here you are";
-  readonly request: "a licence";
-  readonly persisted: never;
-  readonly timer: never;
-  readonly decision: never;
+class Desks extends Process<Desks> {
+  status: "idle" | "waiting" | "served" = "idle";
+
+  onLicence() {
+    this.status = "waiting";
+    this.send(1, "application");
+  }
+
+  onApplication() {
+    // if (this.id === 2) return this.send(0, "approval");
+    this.send(this.id === 1 ? 2 : 1, "application");
+  }
+
+  onApproval() {
+    this.status = "served";
+  }
 }
 
-const protocol: Protocol<Desks> = {
-  name: "two desks",
-  initial: () => "idle",
-  step(state, input, { self }) {
-    if (input.kind === "request") {
-      return { state: "waiting", effects: [{ kind: "send", to: 1, message: "please" }] };
-    }
-    if (input.kind !== "message") return { state, effects: [] };
-    if (input.message === "here you are") return { state: "served", effects: [] };
-    // if (self === 2) return { state, effects: [{ kind: "send", to: 0, message: "here you are" }] };
-    return { state, effects: [{ kind: "send", to: self === 1 ? 2 : 1, message: "please" }] };
-  },
-};
-
 export default {
-  protocol,
+  protocol: protocolOf(Desks, 3),
   nodes: ["Kurla", "desk 1", "desk 2"],
-  requests: [{ node: 0, request: "a licence" }],
+  requests: [{ node: 0, request: { kind: "licence" } }],
   eventually: [
     {
       name: "who waits is served",
-      whenever: ({ nodes }) => nodes[0]!.state === "waiting",
-      holds: ({ nodes }) => nodes[0]!.state === "served",
+      whenever: ({ nodes }) => nodes[0]!.state?.status === "waiting",
+      holds: ({ nodes }) => nodes[0]!.state?.status === "served",
     },
   ],
-} satisfies Model<Desks>;
+} satisfies Model<ProcessTypes<Desks>>;

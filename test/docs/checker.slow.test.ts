@@ -54,8 +54,8 @@ describe("the lock in docs/checker.md", () => {
     expect(page).toContain(` ${counterexample?.script.length} steps`);
   });
 
-  it("holds once `persist` is uncommented", async () => {
-    const mended = lock.replace('// { kind: "persist"', '{ kind: "persist"');
+  it("holds once `save` is uncommented", async () => {
+    const mended = lock.replace("// this.save()", "this.save()");
     expect(mended).not.toBe(lock);
     const { outcome, vacuous } = await verifyCode("mended-lock.ts", mended);
     expect(outcome).toEqual({ kind: "held" });
@@ -99,21 +99,24 @@ describe("the snippets in docs/modelling.md", () => {
   });
 
   it.each([
-    ["protocol.step", "held"],
-    ["step", "violated"],
-  ])("make a sender equivocate: with `%s`, agreement is %s", async (step, kind) => {
+    ["Echo", "held"],
+    ["WithLiar", "violated"],
+  ])("make a sender equivocate: with `%s`, agreement is %s", async (name, kind) => {
     const model = `
-      import { broadcast } from "paxoslab/core";
+      import { Process, protocolOf } from "paxoslab/core";
       import { agreement } from "paxoslab/properties";
-      const protocol = {
-        name: "believe the first echo",
-        initial: () => false,
-        step: (hasDecided, input, { self }) => input.kind === "start"
-          ? { state: false, effects: self === 0 ? broadcast([1, 2, 3], { kind: "echo", value: "a" }) : [] }
-          : { state: true, effects: hasDecided ? [] : [{ kind: "decide", decision: { value: input.message.value } }] },
-      };
-      ${excerpt("const lies")}
-      export default { protocol: { ...protocol, step: ${step} }, nodes: 4, network: { kind: "set" }, properties: [agreement()] };`;
+      class Echo extends Process<Echo> {
+        hasDecided = false;
+        onStart() {
+          if (this.id === 0) this.broadcast("echo", { value: "a" });
+        }
+        onEcho({ value }: { value: string }) {
+          if (!this.hasDecided) this.decide({ value });
+          this.hasDecided = true;
+        }
+      }
+      ${excerpt("class WithLiar")}
+      export default { protocol: protocolOf(${name}, 4), nodes: 4, network: { kind: "set" }, properties: [agreement()] };`;
     expect((await verifyCode(`byzantine-${kind}.ts`, model)).outcome.kind).toBe(kind);
   });
 });
@@ -133,7 +136,10 @@ describe("the phrases in docs/modelling.md", () => {
   it("narrate a run when they are a named export", async () => {
     const named = `export const phrases = ${phrases.replace("phrases:", "").trim().replace(/,$/, "")};`;
     const text = resultText(
-      await verifyCode("named-lock.ts", `${lock}\n${named.replace("(message)", "(message: string)")}`),
+      await verifyCode(
+        "named-lock.ts",
+        `${lock}\n${named.replace("(message)", "(message: { kind: string })")}`,
+      ),
     );
     expect(text).toContain("Bandra sends the question → the clerk.");
   });
@@ -150,8 +156,8 @@ describe("the picture in docs/modelling.md", () => {
     const script = [1, 2].flatMap(
       (node) =>
         [
-          { kind: "request", node, request: "get the lock" },
-          { kind: "deliver", from: node, to: 0, message: "may I?" },
+          { kind: "request", node, request: { kind: "access" } },
+          { kind: "deliver", from: node, to: 0, message: { kind: "claim" } },
         ] as const,
     );
     const { cards, letters, situations } = boardPlayback(runOf(model, script));
@@ -190,7 +196,7 @@ describe("the two desks in docs/modelling.md", () => {
   });
 
   it("serve the client once the second one is open", async () => {
-    const mended = desks.replace("// if (self === 2)", "if (self === 2)");
+    const mended = desks.replace("// if (this.id === 2)", "if (this.id === 2)");
     expect(mended).not.toBe(desks);
     expect((await verifyCode("mended-desks.ts", mended)).outcome).toEqual({ kind: "held" });
   });
@@ -203,7 +209,7 @@ describe("the lease in docs/modelling.md", () => {
   });
 
   it("fails as shown if a worker measures it from the arrival of the grant", async () => {
-    const wrong = lease.replace("const left = state.askedAt", "const left = now");
+    const wrong = lease.replace("const left = this.askedAt", "const left = this.now");
     const [, shown = ""] = /```text\n(Violated: one worker at a time.*?)```/s.exec(modelling)!;
     expect(resultText(await verifyCode("wrong-lease.ts", wrong))).toContain(shown);
   });

@@ -26,7 +26,7 @@ async function verdictOn(name: string, code: string): Promise<string> {
 }
 
 it("the protocol in docs/cluster.md holds, and its servers can run as a cluster", async () => {
-  expect(await verdictOn("pair.mjs", pair)).toMatch(/^Held: head and tail/);
+  expect(await verdictOn("pair.mjs", pair)).toMatch(/^Held: Pair/);
   const path = join(folder, "pair.mjs");
   const { servers } = await loadProtocol({ kind: "file", path }, 5, services.ledger);
   expect(servers).toMatchObject({ count: 2, canRepeat: true });
@@ -34,7 +34,7 @@ it("the protocol in docs/cluster.md holds, and its servers can run as a cluster"
 });
 
 it("the protocol in docs/cluster.md violates linearizability if it does not persist", async () => {
-  const forgetful = pair.replaceAll('{ kind: "persist", value: copy }, ', "");
+  const forgetful = pair.replaceAll("this.save();", "");
   expect(forgetful).not.toBe(pair);
   expect(await verdictOn("forgetful.mjs", forgetful)).toMatch(/^Violated: linearizability/);
 });

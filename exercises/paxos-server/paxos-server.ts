@@ -23,9 +23,6 @@ class Server extends Process<Server> {
 
   /** Runs when the timer of `this.setTimer("timeout", { min, max })` fires. */
   onTimeout() {}
-
-  /** Only clients get replies. This handler just tells `send` which fields they have. */
-  onReply(_reply: { sequence: number; result: string }) {}
 }
 
 /** The servers are the nodes 0 to `servers - 1`, and every higher node is a client. */

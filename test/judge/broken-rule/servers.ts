@@ -7,7 +7,7 @@ const bug = plantIn("paxos-server", correct);
 /** The same server, except that it handles these kinds of message to itself at once, without the network. */
 export const answeringItself = (kinds: string): string =>
   correct.replace(
-    "onReply(",
+    "onAccepted(",
     `send(to, kind, fields) {
       if (to !== this.id || !/^(${kinds})$/.test(kind)) return super.send(to, kind, fields);
       this["on" + kind[0].toUpperCase() + kind.slice(1)](fields, to);

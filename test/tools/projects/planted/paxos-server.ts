@@ -43,7 +43,7 @@ export const paxosServerBugs: readonly PlantedBug[] = [
     ["highest?.value ?? this.wanted!", "highest?.value || this.wanted!"],
     ['"promised", "accepted"]', '"promised", "accepted", "chosen"]'],
     ["this.chosen = value;", 'this.chosen = value; this.save(); this.broadcast("decided", { value });'],
-    ["onReply(", "onDecided({ value }) { this.chosen = value; this.save(); } onReply("],
+    ["onAccepted(", "onDecided({ value }) { this.chosen = value; this.save(); } onAccepted("],
   ),
   bug("progress", "tries only one classic ballot", [
     'promises: {} } }); this.effects.push({ kind: "set-timer", timer: "retry", after: retryAfter });',

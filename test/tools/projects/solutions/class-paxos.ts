@@ -79,8 +79,6 @@ class Server extends Process<Server> {
     for (const [client, sequence] of this.waiting) this.send(client, "reply", { sequence, result: value });
     this.waiting.clear();
   }
-
-  onReply(_reply: { sequence: number; result: string }) {}
 }
 
 export function server({ servers }: { servers: number }) {

@@ -5,6 +5,7 @@ import {
   formatData,
   forServers,
   namesOf,
+  Process,
   milliseconds,
   type Answered,
   type Execute,
@@ -135,7 +136,16 @@ function requireModel(exported: unknown, module: Exported, path: string): assert
 
 function requireProtocol(protocol: unknown, path: string): void {
   if (isProtocol(protocol)) return;
+  refuseClass(protocol, path);
   throw new FileError(`The protocol in ${path} lacks a function \`step\` or \`initial\`.`);
+}
+
+/** A class is a function, so one that was not passed to `protocolOf` could otherwise be taken for a builder. */
+function refuseClass(exported: unknown, path: string): void {
+  if (typeof exported !== "function" || !(exported.prototype instanceof Process)) return;
+  throw new FileError(
+    `${path} uses the class ${exported.name} as a protocol. Write \`protocolOf(${exported.name}, n)\` instead, where n is the number of nodes.`,
+  );
 }
 
 function requireNodes(nodes: unknown, path: string): void {
@@ -182,6 +192,7 @@ export const timing: LeaderTiming = {
  * @throws FileError if it throws or does not return a protocol.
  */
 export function buildProtocol(builder: Builder, setup: ClusterSetup, path: string): Protocol<ProtocolTypes> {
+  refuseClass(builder, path);
   let protocol: unknown;
   try {
     protocol = builder(setup);

@@ -114,7 +114,7 @@ const offTick = (lengths: readonly Duration[]): string =>
   "Search again with a tick that is half as long.";
 
 const frozenClockWarning =
-  "`step` depends on its clock, `context.now`, which stays at 0 during a search, so time-dependent behaviour was not checked.";
+  "The protocol depends on its clock (`this.now` or `context.now`), which stays at 0 during a search, so time-dependent behaviour was not checked.";
 const timeAdvice =
   "To make clocks advance, give the model bounds on clock drift and message delay, such as `time: { tick: milliseconds(10), drift: 0.01 }` (docs/modelling.md).";
 /** The caveats for an incomplete search or for walks in which a step read its clock. */
@@ -190,9 +190,9 @@ export function headline<V extends ProtocolTypes>(verdict: VerificationResult<V>
     }
     case "not decided":
       return counterexample === null
-        ? `Not decided: no violation in ${states} of ${protocol}, but \`step\` depends on its clock, which does not advance during a search.`
+        ? `Not decided: no violation in ${states} of ${protocol}, but the protocol depends on its clock, which does not advance during a search.`
         : `Not decided: a run of ${formatCount(counterexample.story.length, "step")} violates "${counterexample.property}" in ${protocol}: ${counterexample.problem}. ` +
-            "It may be impossible in real time, because `step` depends on its clock, which does not advance during a search, while timers fire in any order.";
+            "It may be impossible in real time, because the protocol depends on its clock, which does not advance during a search, while timers fire in any order.";
     case "bound reached":
       if (outcome.bound === "walks ended" || report.states === 0)
         return survivedWalks(protocol, report.walks!);

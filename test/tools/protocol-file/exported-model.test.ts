@@ -12,6 +12,7 @@ beforeAll(async () => {
 afterAll(async () => rm(folder, { recursive: true }));
 
 const protocol = "{ name: 'idle', initial: () => 0, step: (state) => ({ state, effects: [] }) }";
+const idleClass = 'import { Process } from "paxoslab/core"; class Idle extends Process {}';
 
 describe("loadModel", () => {
   const loadFile = async (name: string, code: string): ReturnType<typeof loadModel> => {
@@ -36,6 +37,8 @@ describe("loadModel", () => {
     ["empty.mjs", "export {};", "exports no protocol"],
     ["number.mjs", "export default 7;", "exports no protocol"],
     ["half.mjs", "export const protocol = {}; export const nodes = 1;", "lacks a function `step`"],
+    ["class.mjs", `${idleClass} export default { protocol: Idle, nodes: 1 };`, "`protocolOf(Idle, n)`"],
+    ["only-class.mjs", `${idleClass} export default Idle;`, "`protocolOf(Idle, n)`"],
     ["function.mjs", "export const protocol = () => 7;", "must return a protocol"],
     ["throwing.mjs", "export const protocol = ({ quorums }) => quorums.size;", "throws TypeError"],
     ["no-nodes.mjs", `export const protocol = ${protocol};`, "must export `nodes`"],

@@ -88,7 +88,7 @@ export const impureFile = (path: string, property: string): ModelFault =>
   );
 
 const perhapsImpossible =
-  "This run may be impossible in real time, because `step` reads the clock, which does not advance here.";
+  "This run may be impossible in real time, because the protocol reads the clock, which does not advance here.";
 
 /** Explains why a replay without a violation proves nothing, or returns null if it is meaningful. */
 function whyVacuous(model: AnyModel, broken: string): string | null {

@@ -75,6 +75,10 @@ export function withClients<Server extends ProtocolTypes>(
   server: Protocol<Server>,
   { servers, clients, attempts = 1, timeout = seconds(1), serverFor }: ClientsOptions<OperationIn<Server>>,
 ): Required<Pick<Model<WithClients<Server>>, "protocol" | "nodes" | "requests" | "requestOrder">> {
+  if (typeof server === "function")
+    throw new TypeError(
+      "withClients needs a protocol. For a class, write withClients(protocolOf(Server, n), …).",
+    );
   const names = typeof servers === "number" ? serverNames(servers) : servers;
   const count = names.length;
   if (count === 0) throw new RangeError("`servers` must be at least 1, or a list of names.");

@@ -108,7 +108,9 @@ export function choose<const T>(
   const context =
     (step as { readonly [currentContext]?: Context } | undefined)?.[currentContext] ?? (step as Context);
   if (typeof context?.choose !== "function")
-    throw new TypeError("Call `choose(context, options)` with the unmodified context that `step` received");
+    throw new TypeError(
+      "Call `choose(this, options)` in a class, or `choose(context, options)` with the unmodified context that `step` received",
+    );
   if (!Array.isArray(options) || options.length === 0)
     throw new RangeError("`choose` needs an array with at least one option");
   return context.choose<T>(options);

@@ -15,7 +15,7 @@ import { stubFile } from "../stubs/slugs.ts";
 import { inTurn } from "../../support/turns.ts";
 import { kvServerWith, repliesFirst } from "../../tools/projects/kv-server-edits.ts";
 import { plantedBugs } from "../../tools/projects/planted/index.ts";
-import { referenceText } from "../../tools/projects/solutions/index.ts";
+import { referenceText, solutionText } from "../../tools/projects/solutions/index.ts";
 import { projects } from "./all-exercises.ts";
 import { judgedText } from "./from-text.ts";
 
@@ -51,6 +51,15 @@ describe("the stages of a project", () => {
       expect(verdictText(verdict)).toContain(explanation);
     },
   );
+
+  it("tell a class that compares with a constant why it behaves differently", async () => {
+    const text = solutionText("class-paxos")
+      .replace("class Server", "const none = { round: 0, node: 0 };\nclass Server")
+      .replace("ballot = { round: 0, node: 0 };", "ballot = none;")
+      .replace("if (this.wanted !== null) return;", "if (this.ballot !== none) return;");
+    const verdict = await judgedText(await loadExercise("paxos-server"), text);
+    expect(firstComplaint(verdict)).toContain("compare objects, including constants, with `sameData`");
+  });
 
   it("try inherited keys last, and explain them", async () => {
     const { text } = plantedBugs.find(({ name }) => name === "finds the keys that every object inherits")!;

@@ -2,8 +2,8 @@
 
 export type Fields = Record<string, unknown>;
 
-/** The field in which the state of a class notes which of its arrays are collections. It is not shown to people. */
-export const typesKey = "$types";
+/** The field in which the state of a class notes which of its arrays are collections. No identifier has this name, and people are not shown it. */
+export const typesKey = "(types)";
 
 /** Data nested deeper than this is assumed to be circular. */
 export const maxDepth = 1_000;

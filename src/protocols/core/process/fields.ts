@@ -1,6 +1,6 @@
 /**
  * Converts between the fields of an instance and plain data, in which a `Set` or `Map` is an array of its entries. A field is restored
- * with the type of its initial value, unless the data's field `$types` says otherwise.
+ * with the type of its initial value, unless the data's field `(types)` says otherwise.
  */
 import {
   classOf,
@@ -21,7 +21,7 @@ export type Order = "sorted" | "as inserted";
 
 type Collection = "Set" | "Map";
 
-/** An entry of `$types`: the type of the value at a path. The list is stored as JSON, so that no tool takes its numbers for data. */
+/** An entry of `(types)`: the type of the value at a path. The list is stored as JSON, so that no tool takes its numbers for data. */
 type Note = readonly [type: Collection | "data" | "undefined", ...path: (string | number)[]];
 
 /**

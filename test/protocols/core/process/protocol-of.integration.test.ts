@@ -140,7 +140,7 @@ test("a state shows nested collections as sorted arrays, and so does its type", 
   ]);
   expectTypeOf(state.votes).toEqualTypeOf<readonly number[] | null>();
   expectTypeOf(state.rounds[0]![1].heard).toEqualTypeOf<readonly number[]>();
-  expect(formatData(state)).not.toContain("$types");
+  expect(formatData(state)).not.toContain("(types)");
 });
 
 test("a class answers clients and makes choices, and may have its own `reply` and `choose`", async () => {
@@ -196,6 +196,11 @@ describe("says what is wrong with", () => {
     protocolOf(Hasty, 1).step({}, { kind: "request", request: request as never }, context);
   test.each([
     ["another class", () => protocolOf(Map as never, 3), "needs a class that extends Process"],
+    [
+      "a class in place of a protocol",
+      () => withClients(Tally as never, { servers: 3, clients: {} }),
+      "protocolOf",
+    ],
     ["a list of nodes", () => protocolOf(Tally, [0, 1] as never), "needs the number of nodes"],
     ["an unknown durable field", () => protocolOf(Misspelt as never, 3), 'Misspelt.durable lists "cuont"'],
     ["a write without durable fields", () => ask({ kind: "save" }), "must list the fields to save"],

@@ -219,6 +219,7 @@ export {
   RunTwins,
   Twin,
   TwinError,
+  type BeyondData,
   type Comparison,
   type OrderPolicy,
   type ProcessTypes,

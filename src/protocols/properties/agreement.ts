@@ -66,9 +66,9 @@ interface ValidityMemory {
   readonly invented: { readonly node: NodeId; readonly value: unknown } | null;
 }
 
-/** The types of a protocol whose requests and decisions both have a `value`. */
+/** The types of a protocol whose requests and decisions have a `value`. Every handler of a class counts as a request, and may lack it. */
 type Proposing = ProtocolTypes & {
-  readonly request: { readonly value: unknown };
+  readonly request: { readonly value: unknown } | { readonly kind: string };
   readonly decision: { readonly value: unknown };
 };
 
@@ -80,7 +80,7 @@ export function validity<V extends Proposing>(): Property<V, ValidityMemory> {
     watches: ["request", "decide"],
     observe(memory, node, event) {
       if (event.kind === "request") {
-        const { value } = event.request;
+        const { value } = event.request as { readonly value?: unknown };
         if (isProposed(memory, value)) return memory;
         return { ...memory, proposed: [...memory.proposed, value].sort(compareData) };
       }

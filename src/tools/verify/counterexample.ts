@@ -17,6 +17,7 @@ import {
   invariantsOf,
   milliseconds,
   sameData,
+  TwinError,
   type NodeId,
   type Observation,
   type Phrasebook,
@@ -206,6 +207,7 @@ export function playIn<V extends ProtocolTypes>(
   try {
     return { ...withModelViolations(model, script, playing(written), loop), impossible: null };
   } catch (error) {
+    if (error instanceof TwinError) throw new ModelFault(error.message, { cause: error });
     if (!(error instanceof ScriptError)) throw error;
     return { ...playing(written.slice(0, error.position - 1)), impossible: error.message };
   }

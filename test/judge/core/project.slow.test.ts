@@ -52,13 +52,22 @@ describe("the stages of a project", () => {
     },
   );
 
-  it("tell a class that compares with a constant why it behaves differently", async () => {
+  it("accept a class with private fields, and one that serves its clients in the order of a Map", async () => {
+    const text = solutionText("class-paxos")
+      .replaceAll(/\bvoters\b/g, "#voters")
+      .replace("this.waiting.clear();", "this.decide([...this.waiting.keys()][0]);\nthis.waiting.clear();");
+    expect((await judgedText(await loadExercise("paxos-server"), text)).points).toBe(10);
+  });
+
+  it("do not disqualify a class that compares with a constant", async () => {
     const text = solutionText("class-paxos")
       .replace("class Server", "const none = { round: 0, node: 0 };\nclass Server")
       .replace("ballot = { round: 0, node: 0 };", "ballot = none;")
-      .replace("if (this.wanted !== null) return;", "if (this.ballot !== none) return;");
-    const verdict = await judgedText(await loadExercise("paxos-server"), text);
-    expect(firstComplaint(verdict)).toContain("compare objects, including constants, with `sameData`");
+      .replace(
+        "if (this.wanted !== null) return;",
+        "if (this.wanted !== null || this.ballot === none) return;",
+      );
+    expect((await judgedText(await loadExercise("paxos-server"), text)).disqualified).toBeNull();
   });
 
   it("try inherited keys last, and explain them", async () => {

@@ -126,6 +126,18 @@ describe("is refused:", () => {
     [Forwards, /order in which .*"items":\[2,1\].* violates "never decides true"/],
   ])("%o", (Class, message) => expect(verify(modelOf(Class))).rejects.toThrow(message));
 
+  test("a counterexample that only sorting makes possible", async () => {
+    class Smallest extends Forwards {
+      override onReport() {
+        this.decide([...this.waiting][0] === 1);
+      }
+    }
+    await expect(verify(modelOf(Smallest))).rejects.toMatchObject({
+      name: "ModelFault",
+      message: expect.stringContaining("it decides false, but on a copy it decides true"),
+    });
+  });
+
   test("hidden state, also where no proof is attempted", async () => {
     await expect(walk(modelOf(Secret), { walks: 1 })).rejects.toThrow("behaves differently");
     await expect(verify(modelOf(Secret), { depth: 1 })).rejects.toThrow("behaves differently");

@@ -1,7 +1,9 @@
 // A twin cannot be copied, but the second opinion continues from one state in several ways. So each state that a twin returns
 // remembers the steps that led to it, and a new twin repeats them when the first has moved on.
 import {
+  sameData,
   Twin,
+  type BeyondData,
   type Comparison,
   type Context,
   type Input,
@@ -27,8 +29,7 @@ interface History {
 
 interface Position {
   readonly history: History | null;
-  /** See `Twin.beyondData`. */
-  readonly beyondData: string;
+  readonly beyondData: BeyondData;
   /** Until it takes its next step. */
   twin: Twin | undefined;
 }
@@ -95,7 +96,7 @@ export class BranchingTwins implements Twins {
       },
     });
     for (const [from, twin] of taken) {
-      isStill &&= hasPassed && twin.isStill() && twin.beyondData(this.#constants) === from?.beyondData;
+      isStill &&= hasPassed && twin.isStill() && sameData(twin.beyondData(this.#constants), from?.beyondData);
       if (isStill) from!.twin = twin;
     }
     return isStill && hasPassed;
@@ -116,7 +117,7 @@ export class BranchingTwins implements Twins {
   }
 
   /** What distinguishes this state from an equal one, or undefined if it is not one that a twin has returned. */
-  beyondData(state: unknown): string | undefined {
+  beyondData(state: unknown): BeyondData | undefined {
     return this.#positions.get(state as object)?.beyondData;
   }
 

@@ -6,6 +6,7 @@ import {
   groupedBy,
   sameData,
   TwinError,
+  type BeyondData,
   type Context,
   type Twins,
   type Input,
@@ -23,6 +24,9 @@ type Step<V extends ProtocolTypes> = RecordedCalls<V>["steps"][number];
 
 /** Rebuilding a twin repeats only its handlers, which costs about this much of a step that is compared. */
 const costOfRepeat = 0.1;
+
+/** The most orders of insertion in which to try one state, since a collection of five entries has 120. */
+const maxOrders = 3;
 
 export class ClassSteps<V extends ProtocolTypes> {
   /** The steps whose state is all the class's own, so that the twin has left nothing in them to try. */
@@ -65,7 +69,7 @@ export class ClassSteps<V extends ProtocolTypes> {
     const disks = new Set<string>();
     const initial = this.#model.protocol.initial(node);
     const queue = starts.map((step) => ({ state: initial, steps: [step], disk: diskOf(step.input) }));
-    const versions = new Map<unknown, Set<string>>();
+    const versions = new Map<unknown, BeyondData[]>();
     for (const { state, steps: next, disk } of queue) {
       for (const step of this.#afterIdleSteps(state, next)) {
         checkpoint();
@@ -75,8 +79,8 @@ export class ClassSteps<V extends ProtocolTypes> {
           const after = this.#calls.outcomesOf(step)[outcome]!.state;
           const version = this.#twins.beyondData(result.state);
           if (version !== undefined) this.covered.add(step);
-          const known = versions.get(after) ?? versions.set(after, new Set()).get(after)!;
-          if (known.size < known.add(version ?? "").size)
+          const known = versions.get(after) ?? versions.set(after, []).get(after)!;
+          if (addVersion(known, version))
             queue.push({ state: result.state, steps: from.get(after) ?? [], disk: null });
           for (const effect of result.effects) {
             if (effect.kind !== "persist" || this.#twins.asInserted(effect.value) === effect.value) continue;
@@ -141,6 +145,14 @@ export class ClassSteps<V extends ProtocolTypes> {
       return [];
     }
   }
+}
+
+/** Returns whether this version of a state is to be explored. */
+function addVersion(known: BeyondData[], version: BeyondData = { sharing: "", order: "" }): boolean {
+  const alike = known.filter(({ sharing }) => sharing === version.sharing);
+  const isNew = alike.length < maxOrders && alike.every(({ order }) => order !== version.order);
+  if (isNew) known.push(version);
+  return isNew;
 }
 
 const refuseToChoose = (): never => {

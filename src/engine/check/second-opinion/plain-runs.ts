@@ -58,7 +58,6 @@ export class PlainRuns<V extends ProtocolTypes> {
   readonly #tries = new Map<number, number>();
   readonly #twins: BranchingTwins;
   readonly #maxSteps: number;
-  #minSteps = 0;
   readonly #random = createRandom(1);
   readonly #hashes = new WeakMap<object, number>();
   #steps = 0;
@@ -81,19 +80,13 @@ export class PlainRuns<V extends ProtocolTypes> {
 
   /**
    * Plays runs until they find a violation, have used their steps or are interrupted.
+   * @param steps how many more steps to take instead, even if they show nothing new.
    * @throws StepFault or ModelFault if the model's code behaves differently on copies, or breaks its contract.
-   * @param steps how many more steps to take, even if they show nothing new.
    */
-  play(steps = 0): void {
-    this.#minSteps = this.#steps + steps;
-    while (!this.#isOver) muted(() => this.#run());
-  }
-
-  get #isOver(): boolean {
-    const isStale = this.#steps > 2 * this.#lastNewStep + minStaleSteps;
-    return (
-      this.violation !== null || (this.#steps >= this.#minSteps && (isStale || this.#steps >= this.#maxSteps))
-    );
+  play(steps?: number): void {
+    const end = this.#steps + (steps ?? this.#maxSteps);
+    const isStale = (): boolean => steps === undefined && this.#steps > 2 * this.#lastNewStep + minStaleSteps;
+    while (this.violation === null && this.#steps < end && !isStale()) muted(() => this.#run());
   }
 
   #run(): void {
@@ -191,8 +184,8 @@ export class PlainRuns<V extends ProtocolTypes> {
   }
 
   #situationOf({ nodes, memories, inFlight }: SystemState<V>, node: number): number {
-    const version = this.#twins.beyondData(nodes[node]!.state) ?? "";
-    const view = this.#hashOf(nodes[node]) ^ hashOf(version);
+    const version = this.#twins.beyondData(nodes[node]!.state);
+    const view = this.#hashOf(nodes[node]) ^ (version === undefined ? 0 : this.#hashOf(version));
     return mix(mix(mix(-1 - node, view), this.#hashOf(memories)), inFlight.length);
   }
 

@@ -7,7 +7,6 @@
 import { failedStep, SizeGuard, stepLimits } from "../../../engine/check/index.ts";
 import { ContractError, type Schedule } from "../../../engine/rounds/index.ts";
 import {
-  RunTwins,
   sizeOf,
   unchanged,
   type Chooser,
@@ -103,7 +102,9 @@ function metered({ server }: ProjectModule, meter: Meter): ProjectModule {
       return {
         name: protocol.name,
         initial: (self) => meter("`initial`", () => protocol.initial(self)),
-        step: (state, input, context) => meter("`step`", () => protocol.step(state, input, context)),
+        // The judge repeats a step by its arguments alone, so no twin of a class may remember the earlier ones.
+        step: (state, input, { self, now, choose }) =>
+          meter("`step`", () => protocol.step(state, input, { self, now, choose })),
       };
     },
   };
@@ -111,9 +112,6 @@ function metered({ server }: ProjectModule, meter: Meter): ProjectModule {
 
 /** A slice of a search ends after this many steps of servers, or this many runs. */
 const slice = { steps: 10_000, runs: 200 };
-
-/** A class that loses state between steps shows it in the first scenarios, and a twin for all of them would double their cost. */
-const stepsWithTwins = 2_000;
 
 const deafServer: ServerFactory = () => ({ name: "deaf", initial: () => null, step: unchanged });
 
@@ -125,9 +123,6 @@ class Session {
   readonly #systemFor: ReturnType<typeof systemsOf>;
   #search: Generator<SearchProgress, SearchResult> | null = null;
   #steps = 0;
-  #stepsAsked = 0;
-  /** A project is graded by its replies, which any order of a collection may get right. */
-  readonly #twins = new RunTwins("sorted");
 
   constructor(project: Project, server: ServerFactory, file: string) {
     this.#project = project;
@@ -143,9 +138,8 @@ class Session {
   step(cluster: Cluster, { state, input, self, now, choices }: StepArguments): CallResult {
     const offered: number[] = [];
     const choose: Chooser = (options) => options[choices[offered.push(options.length) - 1] ?? 0]!;
-    const twins = this.#stepsAsked++ < stepsWithTwins ? this.#twins : undefined;
     const result = this.#call(cluster, (protocol) =>
-      withFewerWrites(protocol.step(state, input, { self, now, choose, twins })),
+      withFewerWrites(protocol.step(state, input, { self, now, choose })),
     );
     const options = offered[choices.length];
     if (options !== undefined) return { options };

@@ -1,7 +1,7 @@
 /** A class means what JavaScript says that it means. The pure step is only a faithful copy of it if it agrees with a twin. */
 import { copyOf, sameData } from "../data/index.ts";
 import type { Chooser, Context, Input, ProtocolTypes, Transition } from "../protocol.ts";
-import { beyondData } from "./beyond-data.ts";
+import { beyondData, type BeyondData } from "./beyond-data.ts";
 import { differenceOf, keyOf, type Outcome } from "./difference.ts";
 import type { Fields } from "./fields.ts";
 import type { Instance, Program } from "./program.ts";
@@ -136,7 +136,7 @@ export class Twin {
   }
 
   /** See {@link beyondData}. */
-  beyondData(constants: Map<object, number>): string {
+  beyondData(constants: Map<object, number>): BeyondData {
     return beyondData(this.#instance!.fields, this.#copy!.fields, constants);
   }
 }

@@ -1,5 +1,5 @@
 /** Checks a lesson's listing, and attacks it without each of its lettered lines. */
-import type { ProtocolTypes, Script } from "../../protocols/core/index.ts";
+import { keepingOrder, TwinError, type ProtocolTypes, type Script } from "../../protocols/core/index.ts";
 import { formatList } from "../../text/index.ts";
 import {
   withDisplay,
@@ -51,15 +51,28 @@ export interface Harness {
   readonly subject: Subject;
 }
 
-export const harnessFor = (subject: Subject): Harness => ({
-  subject,
+/** An edit may depend on the order in which a collection was filled. The check then keeps that order, instead of refusing the edit. */
+async function withOrderIfNeeded<T>(subject: Subject, work: (subject: Subject) => Promise<T>): Promise<T> {
+  try {
+    return await work(subject);
+  } catch (error) {
+    const { cause } = error as Error;
+    if (!(cause instanceof TwinError) || cause.sortedPlace === null) throw error;
+    return work({ ...subject, stages: (Class) => subject.stages(keepingOrder(Class)) });
+  }
+}
+
+export const harnessFor = (listed: Subject): Harness => ({
+  subject: listed,
   check: async (Class) =>
-    verifyInStages(subject.stages(Class), {
-      notChecked: `${subject.notChecked} If you have deleted a line, a pass does not show that it is unnecessary.`,
-      // An edit may leave messages that the sheet cannot read, or names that a copy cannot see. The usual player then shows the run.
-      draw: (stage, script) =>
-        ifItFits(() => replay(subject, new ClassSource(Class), undefined, { stage, script })) ?? undefined,
-    }),
+    withOrderIfNeeded(listed, async (subject) =>
+      verifyInStages(subject.stages(Class), {
+        notChecked: `${subject.notChecked} If you have deleted a line, a pass does not show that it is unnecessary.`,
+        // An edit may leave messages that the sheet cannot read, or names that a copy cannot see. The usual player then shows the run.
+        draw: (stage, script) =>
+          ifItFits(() => replay(subject, new ClassSource(Class), undefined, { stage, script })) ?? undefined,
+      }),
+    ),
   async strike(Class, letter) {
     const source = new ClassSource(Class);
     const strikes: Strike[] = [];
@@ -68,7 +81,7 @@ export const harnessFor = (subject: Subject): Harness => ({
         letter: line.letter!,
         method,
         text: line.text,
-        attack: await attackOn(subject, source, line),
+        attack: await withOrderIfNeeded(listed, async (subject) => attackOn(subject, source, line)),
       });
     const playback = { ...strikes.find((strike) => strike.letter === letter)!.attack, strikes };
     return withDisplay({ playback }, () => ({

@@ -214,6 +214,7 @@ export type {
 export type { SheetAct, SheetBallot, SheetLens } from "./sheet.ts";
 export {
   forServers,
+  keepingOrder,
   Process,
   protocolOf,
   RunTwins,

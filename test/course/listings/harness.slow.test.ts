@@ -103,6 +103,17 @@ describe("an edited listing", { timeout: 300_000 }, () => {
     expect(htmlOf(result)).toContain("if (false && highest) return highest.value;");
   });
 
+  test("may depend on the order in which a Map was filled", async () => {
+    const verdictAfter = async (...edit: string[]) =>
+      (await paxosHarness.check(await classIn("02-single-decree", edit))).verdict;
+    expect(
+      await verdictAfter("votes.sort((a, b) => compareBallots(b.ballot, a.ballot))", "votes.reverse()"),
+    ).toBe("violated");
+    const toFirst =
+      'this.send([...this.voters][0]!, "thanks");\n    this.decide({ ballot, value });\n  }\n  onThanks() {';
+    expect(await verdictAfter("this.decide({ ballot, value });", toFirst)).toBe("passed");
+  });
+
   test("gets its counterexample even if it calls a function that a copy cannot see", async () => {
     const edit = [
       "class Paxos",

@@ -10,12 +10,23 @@ type V = ProtocolTypes;
 
 export type ProcessClass = (new (around: never) => object) & { readonly durable?: readonly unknown[] };
 
+const keepsOrder = Symbol("keeps order");
+
+/** A subclass whose states keep collections in the order of insertion. It may depend on that order, but has more states to search. */
+export const keepingOrder = <Class extends ProcessClass>(Class: Class): Class =>
+  Object.defineProperties(class extends (Class as ProcessClass) {}, {
+    name: { value: Class.name },
+    [keepsOrder]: { value: true },
+  }) as Class;
+
 /** A class, with the number of nodes that run it. */
 export class Program {
   readonly Class: ProcessClass;
   readonly durable: readonly string[];
   /** @throws RangeError if the number is in doubt. */
   readonly size: () => number;
+  /** The order of collections in states and on disks. */
+  readonly order: Order;
   readonly asyncMethods: readonly string[];
   readonly #initial = new Map<NodeId, Fields>();
 
@@ -23,6 +34,7 @@ export class Program {
     this.Class = Class;
     this.durable = (Class.durable ?? []) as readonly string[];
     this.size = size;
+    this.order = keepsOrder in Class ? "as inserted" : "sorted";
     this.asyncMethods = prototypesOf(Class).flatMap((prototype) =>
       Object.entries(Object.getOwnPropertyDescriptors(prototype)).flatMap(([name, { value }]) =>
         Object.prototype.toString.call(value) === "[object AsyncFunction]" ? name : [],
@@ -49,13 +61,13 @@ export class Program {
   }
 
   initial(self: NodeId): Fields {
-    return new Instance(this, beforeStart(self)).data("sorted");
+    return new Instance(this, beforeStart(self)).data(this.order);
   }
 
   step(state: Fields, input: Input<V>, context: Context): Transition<V> {
     const instance = this.instanceFor(state, input, context);
     const effects = instance.handle(input, context);
-    return { state: instance.data("sorted", state), effects };
+    return { state: instance.data(this.order, state), effects };
   }
 
   /** A new instance in this state, which is about to handle this input. */
@@ -132,7 +144,7 @@ export class Instance implements Surroundings {
       fields[name] = (node as Fields)[name];
       initial[name] = first[name];
     }
-    const value = dataOf(fields, initial, "sorted");
+    const value = dataOf(fields, initial, this.#program.order);
     this.onSave?.(value, dataOf(fields, initial, "as inserted", value));
     this.effects.push({ kind: "persist", value });
   }

@@ -59,7 +59,10 @@ export class Twin {
     const plain = quietly(() =>
       attempt(() => {
         const effects = this.#take(ownInput, choices.repeating());
-        const sorted = this.#instance!.data("sorted", "error" in pure ? state : (pure.state as Fields));
+        const sorted = this.#instance!.data(
+          this.#program.order,
+          "error" in pure ? state : (pure.state as Fields),
+        );
         this.#inserted = this.#instance!.data("as inserted", sorted);
         return { state: sorted, effects, offered: choices.offered };
       }),
@@ -96,7 +99,7 @@ export class Twin {
   #onCopy(state: Fields, input: Input<V>, choices: Choices, context: Context, like = state): Outcome {
     const copy = (this.#copy = this.#program.instanceFor(state, input, context));
     const effects = copy.handle(input, context);
-    return { state: copy.data("sorted", like), effects, offered: choices.offered };
+    return { state: copy.data(this.#program.order, like), effects, offered: choices.offered };
   }
 
   #take(input: Input<V>, context: Context): Transition<V>["effects"] {

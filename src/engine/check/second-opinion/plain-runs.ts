@@ -38,8 +38,11 @@ interface Point<V extends ProtocolTypes> {
   readonly permutation?: TwinError | null;
 }
 
-/** The runs of a longer search may take more steps: so many for each state that it generated, and for each call of `step`. */
-const budget = { min: 2_000, perState: 5e-5, perCall: 5e-3 };
+/**
+ * The runs of a longer search may take more steps: so many for each state that it generated, and for each call of `step`. A step with a
+ * twin costs twice as much.
+ */
+const budget = { min: 2_000, minWithTwins: 1_000, perState: 5e-5, perCall: 5e-3 };
 /** Runs end early when this many steps have shown nothing new, and at least as many as there were before them. */
 const minStaleSteps = 200;
 const stepsPerRun = 30;
@@ -75,7 +78,7 @@ export class PlainRuns<V extends ProtocolTypes> {
       ...(original.time && until !== undefined && { time: { ...original.time, until } }),
     };
     this.#model = comparedModel(without(bounded, ["listeners"]), twins);
-    this.#maxSteps = Math.max(budget.min, budget.perState * generated + budget.perCall * handlerCalls);
+    this.#maxSteps = budget.perState * generated + budget.perCall * handlerCalls;
   }
 
   /**
@@ -84,9 +87,15 @@ export class PlainRuns<V extends ProtocolTypes> {
    * @throws StepFault or ModelFault if the model's code behaves differently on copies, or breaks its contract.
    */
   play(steps?: number): void {
-    const end = this.#steps + (steps ?? this.#maxSteps);
-    const isStale = (): boolean => steps === undefined && this.#steps > 2 * this.#lastNewStep + minStaleSteps;
-    while (this.violation === null && this.#steps < end && !isStale()) muted(() => this.#run());
+    const start = this.#steps;
+    const isOver = (): boolean => {
+      if (steps !== undefined) return this.#steps >= start + steps;
+      const min = this.#twins.steps > 0 ? budget.minWithTwins : budget.min;
+      return (
+        this.#steps >= Math.max(min, this.#maxSteps) || this.#steps > 2 * this.#lastNewStep + minStaleSteps
+      );
+    };
+    while (this.violation === null && !isOver()) muted(() => this.#run());
   }
 
   #run(): void {

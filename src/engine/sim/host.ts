@@ -129,9 +129,12 @@ export class Host<V extends ProtocolTypes> {
       this.context = { self, now: shown, choose: this.#choose };
       return this.#code.step(this.#state, input, this.context);
     }
+    let skipped = 0;
     const { result, chosen } = runOutcome(this.outcome, (choose) => {
       this.context = { self, now: shown, choose };
-      return this.#code.step(this.#state, input, this.context);
+      // A twin cannot take a step back, so it must not see the outcomes that come before the selected one.
+      const context = skipped++ < this.outcome ? { ...this.context, twins: undefined } : this.context;
+      return this.#code.step(this.#state, input, context);
     });
     this.chosen = chosen;
     return result;

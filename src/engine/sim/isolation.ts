@@ -59,7 +59,7 @@ class IsolatedNode<V extends ProtocolTypes> implements NodeCode<V> {
   /** @throws RangeError if the step returns an effect of an unknown kind. */
   step(state: V["state"], input: Input<V>, context: Context): Transition<V> {
     const own = this.#keepsStates ? copyOf(state) : state;
-    const transition = this.#protocol.step(own, copyOfInput(input), { ...context, twins: this.#twins });
+    const transition = this.#protocol.step(own, copyOfInput(input), { twins: this.#twins, ...context });
     const effects: Effect<V>[] = [];
     let previous: Effect<V> | undefined;
     for (const effect of transition.effects) {

@@ -21,7 +21,7 @@ type Fields = Record<string, unknown>;
 
 /** The steps of one node since its start, latest first. */
 interface History {
-  readonly repeat: Comparison["repeat"];
+  readonly taken: Comparison["taken"];
   readonly earlier: History | null;
   /** The state before the first of them. */
   readonly origin: Fields;
@@ -63,7 +63,7 @@ export class BranchingTwins implements Twins {
     const twin = this.#take(program, state, from);
     const ownInput =
       input.kind === "start" ? { ...input, persisted: this.asInserted(input.persisted) } : input;
-    const { plain, permutation, repeat } = twin.compare(state, input, context, {
+    const { plain, permutation, taken } = twin.compare(state, input, context, {
       order: this.#order,
       ownInput,
     });
@@ -72,7 +72,7 @@ export class BranchingTwins implements Twins {
     for (const [value, inserted] of twin.savedAsInserted)
       this.#savedAsInserted.set(value as object, inserted);
     const beyondData = twin.beyondData(this.#constants);
-    const history = { repeat, earlier, origin: earlier?.origin ?? state };
+    const history = { taken, earlier, origin: earlier?.origin ?? state };
     const next = { ...(plain.state as Fields) };
     this.#positions.set(next, { history, beyondData, twin });
     return { state: next, effects: plain.effects };
@@ -83,19 +83,19 @@ export class BranchingTwins implements Twins {
    * Returns false if `work` does, or if the twin has changed or has saved an unsorted collection.
    */
   passing(work: (twins: Twins) => boolean): boolean {
-    const taken = new Map<Position | undefined, Twin>();
+    const used = new Map<Position | undefined, Twin>();
     let isStill = true;
     const hasPassed = work({
       step: (program: Program, state: Fields, input, context) => {
         this.repeats += 2;
         const from = this.#positions.get(state);
-        const twin = taken.get(from) ?? taken.set(from, this.#take(program, state, from)).get(from)!;
+        const twin = used.get(from) ?? used.set(from, this.#take(program, state, from)).get(from)!;
         const effects = twin.pass(state, input, context);
         isStill &&= twin.savedAsInserted.size === 0;
         return { state, effects };
       },
     });
-    for (const [from, twin] of taken) {
+    for (const [from, twin] of used) {
       isStill &&= hasPassed && twin.isStill() && sameData(twin.beyondData(this.#constants), from?.beyondData);
       if (isStill) from!.twin = twin;
     }
@@ -111,7 +111,7 @@ export class BranchingTwins implements Twins {
     this.#twins.push(twin);
     const steps: History[] = [];
     for (let step = history; step !== null; step = step.earlier) steps.push(step);
-    for (const { repeat } of steps.reverse()) repeat(twin);
+    for (const { taken } of steps.reverse()) twin.repeat(taken);
     this.repeats += steps.length;
     return twin;
   }

@@ -99,9 +99,8 @@ export class ClassSteps<V extends ProtocolTypes> {
   /** Most steps change nothing, and are tried together. Returns those that are left to compare one by one. */
   #afterIdleSteps(state: V["state"], steps: readonly Step<V>[]): readonly Step<V>[] {
     if (this.#twins.beyondData(state) === undefined) return steps;
-    const { idle = [], changing = [] } = Object.fromEntries(
-      groupedBy(steps, (step) => (this.#isIdle(step) ? "idle" : "changing")),
-    );
+    const [idle, changing]: [Step<V>[], Step<V>[]] = [[], []];
+    for (const step of steps) (this.#isIdle(step) ? idle : changing).push(step);
     if (this.#twins.passing((twins) => idle.every((step) => this.#passes(step, state, twins)))) {
       for (const step of idle) (this.#tried.add(step), this.covered.add(step));
       return changing;

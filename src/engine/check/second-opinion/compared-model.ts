@@ -2,6 +2,7 @@
 // This file wraps a model so that its functions run on the original data and on a copy, and must give the same results.
 import {
   copyOf,
+  isKnownPure,
   normalised,
   runWithChoices,
   sameData,
@@ -31,7 +32,9 @@ export function comparedModel<V extends ProtocolTypes>(original: Model<V>, twins
   return {
     ...model,
     protocol: comparedProtocol(original.protocol, namesOf(model).length, twins),
-    properties: properties.map(comparedProperty),
+    properties: properties.map((one, at) =>
+      isKnownPure(original.properties![at]!) ? one : comparedProperty(one),
+    ),
     // The search has found these true on copies, so only a false result can be a difference.
     invariants: invariantsOf(model).map(({ name, holds }) => ({ name, holds: unlessTrue(name, holds) })),
     stepInvariants: stepInvariants.map(({ name, holds }) => ({ name, holds: unlessTrue(name, holds) })),

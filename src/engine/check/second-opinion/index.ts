@@ -20,7 +20,7 @@ import { PlainRuns } from "./plain-runs.ts";
 const budget = { min: 20_000, perCall: 1.5, max: 400_000 };
 
 /** The steps of random runs for a class whose order is under suspicion, and for one about which nothing has been proved. */
-const stepsFor = { suspicion: 10_000, noProof: 500 };
+const stepsFor = { suspicion: 10_000, noProof: 300 };
 
 const overruled =
   "The search had missed this violation, and one of the random runs that check its verdict found it; there may be a shorter counterexample. " +

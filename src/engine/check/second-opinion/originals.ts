@@ -3,6 +3,7 @@
 import {
   eachOutcome,
   hashOf,
+  isKnownPure,
   isObject,
   namesOf,
   normalised,
@@ -102,6 +103,7 @@ export class Originals<V extends ProtocolTypes> {
     const { properties = [] } = this.#model;
     this.#callsLeft = 0;
     const areComplete = properties.map((property, index) => {
+      if (isKnownPure(property)) return true;
       this.#callsLeft += this.#budget / properties.length;
       this.#keep(property.initial, property.initial);
       return this.#repeat(this.#calls.observations(index), ({ memory, node, event }) => ({

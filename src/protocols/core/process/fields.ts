@@ -34,7 +34,9 @@ export function dataOf(fields: Fields, initial: Fields, order: Order, before: Fi
   let data = before;
   for (const name in fields) {
     const value = fields[name];
-    const [first, old] = [initial[name], before[name]];
+    const first = initial[name];
+    const old = before[name];
+    if (value === old && !isObject(first) && !isObject(value)) continue;
     if (value === undefined || (typeof value === "function" && typeof first === "function")) continue;
     const type = collectionIn(value, first);
     if (type !== collectionIn(first, first)) notes.push([type ?? "data", name]);
@@ -92,12 +94,13 @@ const noNotes: readonly Note[] = [];
 
 /** Like `copyOf`, for a search's state, which is known to be plain data. This is twice as fast, and it is half of the cost of a step. */
 function thawed(data: unknown): unknown {
-  if (!isObject(data) || isSparseArray(data)) return data;
+  if (!isObject(data)) return data;
   if (Array.isArray(data)) {
     const items: unknown[] = [];
     for (let at = 0; at < data.length; at++) items.push(thawed(data[at]));
     return items;
   }
+  if (data["root"] !== undefined && isSparseArray(data)) return data;
   const record: Fields = {};
   for (const key in data) record[key] = thawed(data[key]);
   return record;

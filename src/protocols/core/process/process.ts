@@ -106,7 +106,7 @@ export abstract class Process<P, Decision = unknown> {
 
 /** @throws TypeError if the handler would not receive these fields. */
 function messageOf(kind: unknown, fields: unknown): object {
-  const message = { kind, ...copyOf(fields?.constructor === Object ? fields : recordOf(kind, fields)) };
+  const message = copyOf({ kind, ...(fields?.constructor === Object ? fields : recordOf(kind, fields)) });
   if (message.kind === kind) return message;
   throw new TypeError(
     `The message ${formatValue(kind)} cannot be sent with a field called \`kind\`, which selects the handler. ` +

@@ -15,8 +15,8 @@ export interface Comparison {
   readonly plain: Transition<V>;
   /** Null if the two agree. Otherwise, they differ only in the order of arrays that were made from collections. */
   readonly permutation: TwinError | null;
-  /** Takes the same step again, on a twin that has come to the same point. */
-  readonly repeat: (twin: Twin) => void;
+  /** What {@link Twin.repeat} needs. */
+  readonly taken: { readonly input: Input<V>; readonly choices: Choices; readonly inserted: Fields };
 }
 
 /**
@@ -59,22 +59,16 @@ export class Twin {
     const plain = quietly(() =>
       attempt(() => {
         const effects = this.#take(ownInput, choices.repeating());
-        const sorted = this.#instance!.data(
-          this.#program.order,
-          "error" in pure ? state : (pure.state as Fields),
-        );
-        this.#inserted = this.#instance!.data("as inserted", sorted);
+        const expected = "error" in pure ? state : (pure.state as Fields);
+        this.#inserted = this.#instance!.data("as inserted", expected);
+        const sorted = this.#inserted === expected ? expected : this.#instance!.data(program.order, expected);
         return { state: sorted, effects, offered: choices.offered };
       }),
     );
     if ("error" in pure && "error" in plain) throw pure.error;
     const difference = differenceOf(pure, plain, order === "fifo");
-    const inserted = this.#inserted;
-    const repeat = (twin: Twin): void => {
-      twin.#take(ownInput, choices.repeating());
-      twin.#inserted = inserted;
-    };
-    if (difference === null) return { pure, plain, permutation: null, repeat } as Comparison;
+    const taken = { input: ownInput, choices, inserted: this.#inserted };
+    if (difference === null) return { pure, plain, permutation: null, taken } as Comparison;
     const repeats = (expected: Outcome, from: Fields, on: Input<V>): boolean => {
       const again = quietly(() => attempt(() => this.#onCopy(from, on, choices, choices.repeating(), {})));
       return "error" in expected ? "error" in again : keyOf(again, false) === keyOf(expected, false);
@@ -88,11 +82,17 @@ export class Twin {
     if (cause === "sorting" && order === "sorted") {
       if ("error" in pure) throw pure.error;
       [this.#instance, this.#inserted] = [undefined, pure.state as Fields];
-      return { pure, plain: pure, permutation: null, repeat };
+      return { pure, plain: pure, permutation: null, taken };
     }
     const error = new TwinError(program, difference, cause);
     if (cause !== "sorting" || !difference.isPermutation) throw error;
-    return { pure, plain, permutation: error, repeat } as Comparison;
+    return { pure, plain, permutation: error, taken } as Comparison;
+  }
+
+  /** Takes a step that another twin has taken from the same point. */
+  repeat({ input, choices, inserted }: Comparison["taken"]): void {
+    this.#take(input, choices.repeating());
+    this.#inserted = inserted;
   }
 
   /** @param like a state whose collections are sorted, with which the result shares what it can. */
@@ -103,7 +103,7 @@ export class Twin {
   }
 
   #take(input: Input<V>, context: Context): Transition<V>["effects"] {
-    this.savedAsInserted.clear();
+    if (this.savedAsInserted.size > 0) this.savedAsInserted.clear();
     this.#instance ??= this.#program.instanceFor(this.#inserted, input, context);
     this.#instance.onSave ??= (value, inserted) =>
       inserted !== value && this.savedAsInserted.set(value, inserted);
@@ -138,9 +138,11 @@ export class Twin {
     return this.#instance!.data("as inserted", this.#inserted) === this.#inserted;
   }
 
-  /** See {@link beyondData}. */
+  /** Call this once after {@link compare} or {@link isStill}. */
   beyondData(constants: Map<object, number>): BeyondData {
-    return beyondData(this.#instance!.fields, this.#copy!.fields, constants);
+    const copy = this.#copy!.fields;
+    this.#copy = undefined;
+    return beyondData(this.#instance!.fields, copy, constants);
   }
 }
 

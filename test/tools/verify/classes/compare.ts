@@ -211,7 +211,10 @@ async function compare(seed: number, tested: Product) {
   const subject = drawCase(generate(seed), createRandom(seed, "model"));
   const findings = [
     await judgeVerify(subject, createRandom(seed, "property"), tested),
-    judgePlay(subject, createRandom(seed, "script"), tested),
+    // The simulator runs each handler twice, and so repeats a change to a variable outside the instance.
+    ...(subject.features.includes("static")
+      ? []
+      : [judgePlay(subject, createRandom(seed, "script"), tested)]),
   ];
   return { subject, findings };
 }

@@ -38,6 +38,14 @@ export function compile(source: string): Module {
   return new Function("Process", "choose", `"use strict";\n${source}\nreturn Node;`) as Module;
 }
 
+/** As on a real network, a message has no shared parts, `undefined` fields or -0. Anything that JSON would mangle is kept. */
+function overTheWire(data: unknown): unknown {
+  if (Array.isArray(data)) return data.map(overTheWire);
+  if (data?.constructor !== Object) return data === 0 ? 0 : structuredClone(data);
+  const fields = Object.entries(data).filter(([, value]) => value !== undefined);
+  return Object.fromEntries(fields.map(([name, value]) => [name, overTheWire(value)]));
+}
+
 /** Thrown by `choose` when the action has no choice left for it. */
 class Fork {
   readonly options: number;
@@ -77,7 +85,7 @@ export class World {
       readonly id = world.#running;
       readonly n = world.#setup.nodes;
       send(to: number, kind: string, fields: unknown = {}) {
-        world.post({ from: this.id, to, kind, fields: structuredClone(fields) });
+        world.post({ from: this.id, to, kind, fields: overTheWire(fields) });
       }
       broadcast(kind: string, fields: unknown) {
         for (let to = 0; to < this.n; to++) this.send(to, kind, fields);

@@ -1,6 +1,6 @@
 // Lesson 02's class, and a `step` with the same states and messages.
 import { Paxos } from "../../src/course/listings/index.ts";
-import { paxosStages } from "../../src/course/listings/paxos-checks.ts";
+import { paxosChecks } from "../../src/course/listings/paxos-checks.ts";
 import type { ListedPaxos as V } from "../../src/course/listings/paxos-protocol.ts";
 import type { Model } from "../../src/engine/check/index.ts";
 import {
@@ -72,7 +72,7 @@ const step: Protocol<V>["step"] = (state, input, { self }) =>
 
 /** The largest exhaustive stage of the lesson's check. */
 export function paxosModel(form: "class" | "step"): Model<ProtocolTypes> {
-  const { model } = paxosStages(Paxos)[1]!;
+  const { model } = paxosChecks(Paxos).stages(Paxos)[1]!;
   return form === "class"
     ? model
     : { ...model, protocol: { ...model.protocol, step: step as Protocol<ProtocolTypes>["step"] } };

@@ -2,7 +2,7 @@
 import { muted, type Model } from "../../engine/check/index.ts";
 import { originOf, problemIn, tell, type StepTaken } from "../../engine/sim/index.ts";
 import { isFaultyState } from "../../protocols/byzantine/index.ts";
-import { sameData, type ProtocolTypes, type Script } from "../../protocols/core/index.ts";
+import { sameData, type Property, type ProtocolTypes, type Script } from "../../protocols/core/index.ts";
 import { capitalise, formatList } from "../../text/index.ts";
 import {
   type Move,
@@ -29,24 +29,30 @@ export interface Attack {
   /** The model of the attack, for the listing or a copy of it. */
   readonly modelOf: (Class: ProcessClass) => Model<V>;
   readonly script: Script<V>;
+  /** The steps of the proof, of which the first to fail is named. */
+  readonly proof: (model: Model<V>) => readonly Property<V>[];
+  /** For a run that violates nothing, what it shows. */
+  readonly title?: string | undefined;
 }
 
-/** Returns null if the script is impossible or violates nothing. */
+/** Returns null if the script is impossible, or has no title and violates nothing. */
 export function playbackOfAttack(attack: Attack): Playback | null {
   const { source, without, modelOf, script } = attack;
   const model = withoutUnusedLies(modelOf(without ? source.copy({ without }) : source.Class), script);
   const run = muted(() => playIn(model, script));
-  if (run.violation === null) return null;
+  if (run.violation === null && (attack.title === undefined || run.impossible !== null)) return null;
   const { trace } = run;
   const liars = trace.names.filter((_, node) => isFaultyState(model.protocol.initial(node)));
   const problem = problemIn(run)!;
-  const title = capitalise(liars.length === 0 ? `${problem}.` : `${formatList(liars)} lied, and ${problem}.`);
+  const title =
+    attack.title ??
+    capitalise(liars.length === 0 ? `${problem}.` : `${formatList(liars)} lied, and ${problem}.`);
   // The first starts happen at time 0, and only set the scene.
   const playback = counterexamplePlaybackOf(trace, { title, from: 1 });
   const spans = tell(trace, undefined, "full").filter(({ at, from }) => at > 0 && from < trace.events.length);
   const taken = new Map<number, StepTaken<V>>();
   muted(() => originOf(trace)!.repeat({ onStep: (step) => taken.set(step.event, step) }));
-  const listing = listingOf(
+  const steps = listingOf(
     attack,
     spans.map(({ from, to }) => {
       const step = taken.get(from);
@@ -58,6 +64,10 @@ export function playbackOfAttack(attack: Attack): Playback | null {
       );
     }),
   );
+  const proven = muted(() => playIn({ ...model, properties: attack.proof(model) }, script));
+  const proofStep =
+    proven.violation && `${capitalise(proven.violation.property)} fails: ${problemIn(proven)}.`;
+  const listing = { ...steps, ...(proofStep !== null && { proofStep }) };
   const lens = lensOf(model);
   if (lens === undefined) return { ...withoutIdleMessages(playback), listing };
   return { ...withoutStage(playback), listing: { ...listing, sheets: sheetsOf(trace, spans, lens) } };

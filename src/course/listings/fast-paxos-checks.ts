@@ -1,25 +1,42 @@
-/** The models in which lesson 08's listing is checked. Round 1 is fast, and a request to propose starts a classic round. */
+/** The checks of lesson 08's listing. Round 1 is fast, and a request to propose starts a classic round. */
 import type { Model } from "../../engine/check/index.ts";
 import {
-  committee,
   formatData,
   nodes,
   type Ballot,
   type Face,
   type NodeId,
-  type NodeSet,
   type Phrasebook,
   type Picture,
-  type Property,
   type Protocol,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
-import { agreement, learnedIsChosen, oneValueChosen } from "../../protocols/properties/index.ts";
-import { voteIn } from "../../protocols/single-decree/index.ts";
+import { agreement } from "../../protocols/properties/index.ts";
+import { formatCount } from "../../text/index.ts";
 import type { Stage } from "../../tools/verify/index.ts";
 import type { ProcessClass } from "./class-source.ts";
-import { noRival } from "./no-rival.ts";
-import { afterVotes, asks, decides, modelOf, oddVotes } from "./paxos-checks.ts";
+import {
+  after,
+  asks,
+  asProperties,
+  decides,
+  loneAcceptor,
+  narrated,
+  oddVotes,
+  proofOf,
+  quorumsIntersect,
+  rulesOf,
+  splitRun,
+  stillDecides,
+  undisturbedBallots,
+  votingProperties,
+  withInvariant,
+} from "./paxos-checks.ts";
+import { acceptorSteps, oneVoteInABallot, type Rules } from "./paxos-proof.ts";
+import { Cluster, Habits } from "./paxos-runs.ts";
+import { stuckRun } from "./progress.ts";
+import { withOutsiders } from "./rehearsal.ts";
+import { sizes, wardNames, type Checks, type ScriptedRun } from "./subject.ts";
 
 type V = ProtocolTypes;
 
@@ -37,10 +54,7 @@ const roundOf = ({ round }: Ballot): string => `round ${round}`;
 const inRounds = (text: string): string => text.replaceAll(/(?:ballot )?(\d+):\d+/g, "round $1");
 
 /** The phrases of Paxos in the words of lesson 08, with the clients' messages. */
-function phrasesFor(
-  paxos: Phrasebook<V>,
-  isChosenBy: (voters: NodeSet, ballot: Ballot) => boolean,
-): Phrasebook<V> {
+function phrasesFor(paxos: Phrasebook<V>): Phrasebook<V> {
   const picture = paxos.picture as Picture<V>;
   const sheet = picture.sheet!;
   const faceOf = ({ value }: FastProposal): Face => ({ word: "proposal", glyphs: [{ token: value }] });
@@ -58,7 +72,7 @@ function phrasesFor(
       face: (message, name) => (isProposal(message) ? faceOf(message) : picture.face(message, name)),
       sheet: {
         ...sheet,
-        ...({ isChosenBy, isFast, label: roundOf } as object),
+        ...({ isFast, label: roundOf } as object),
         read: (message) => (isProposal(message) ? [] : sheet.read(message)),
       },
     } satisfies Picture<V>,
@@ -71,107 +85,159 @@ interface Client {
   readonly reaches: readonly NodeId[];
 }
 
-/** The acceptors are followed by the Mayor, and then by the clients. */
-const withClients = (protocol: Protocol<V>, n: number, clients: readonly Client[]): Protocol<V> => ({
-  ...protocol,
-  step(state, input, context) {
-    if (context.self <= n) return protocol.step(state, input, context);
-    const { value, reaches } = clients[context.self - n - 1]!;
-    const message: FastProposal = { kind: "fastProposal", value };
-    return {
-      state,
-      effects: input.kind === "start" ? reaches.map((to) => ({ kind: "send", to, message })) : [],
-    };
-  },
-});
-
-const lensFor = (n: number) => ({
-  voteIn: voteIn as never,
-  isChosenBy: (voters: NodeSet, ballot: Ballot): boolean =>
-    isFast(ballot) ? 4 * voters.length >= 3 * n : 2 * voters.length > n,
+const rulesFor = (habits: Habits, n: number): Rules => ({
+  ...rulesOf(habits, n, "lesson 02's proof"),
   ballotInWords: roundOf,
 });
 
 const reachingAll = (n: number, values = ["drains", "pumps"]): readonly Client[] =>
   values.map((value) => ({ value, reaches: nodes(n) }));
 
-function fastModelOf(
+/** The acceptors are followed by the Mayor, and then by the clients. */
+function modelOf(
+  habits: Habits,
   Class: ProcessClass,
   n: number,
   classic: readonly string[],
   clients = reachingAll(n),
 ): Model<V> {
-  const { protocol, ...model } = modelOf(
-    Class,
-    n,
-    classic.map((value) => asks(n, value)),
+  const paxos = narrated(habits, Class, n);
+  const protocol: Protocol<V> = paxos.phrases
+    ? { ...paxos, phrases: phrasesFor(paxos.phrases as Phrasebook<V>) }
+    : paxos;
+  const model: Model<V> = {
+    protocol,
+    nodes: [...wardNames(n), "the Mayor", ...["Desai", "Patil"].slice(0, clients.length)],
+    requests: classic.map((value) => asks(n, value)),
+    requestOrder: "listed",
+    properties: [...asProperties([agreement()]), ...votingProperties(habits, rulesFor(habits, n))],
+    sometimes: [decides],
+    network: { kind: "set" },
+  };
+  const proposals = clients.flatMap(({ value, reaches }, client) =>
+    reaches.map((to) => ({ from: n + 1 + client, to, message: { kind: "fastProposal", value } })),
   );
-  const lens = lensFor(n);
-  return {
-    ...model,
-    protocol: {
-      ...withClients(protocol, n, clients),
-      phrases: phrasesFor(protocol.phrases as Phrasebook<V>, lens.isChosenBy),
-    },
-    nodes: [...committee.slice(0, n), "the Mayor", ...["Desai", "Patil"].slice(0, clients.length)],
-    properties: [agreement(), oneValueChosen(lens), learnedIsChosen(lens)],
-    sometimes: [
-      ...(clients.length < 2 ? [] : [decides("a value is decided in the fast round", isFast)]),
-      ...(classic.length === 0
-        ? []
-        : [decides("a value is decided in a classic round", (ballot) => !isFast(ballot))]),
-    ],
-  } as Model<V>;
+  return withOutsiders(model, [n + 1, n + 2], proposals);
 }
 
 /** Desai only listens, to the votes that were cast before the start. */
-const afterRounds = (
-  Class: ProcessClass,
-  votes: Parameters<typeof afterVotes>[0],
-  wanted: string,
-): Model<V> =>
-  afterVotes(
-    votes,
-    votes.length + 1,
-    fastModelOf(Class, votes.length, [wanted], [{ value: "", reaches: [] }]),
-  );
+const afterRun = (habits: Habits, Class: ProcessClass, run: Cluster, wanted: string): Model<V> =>
+  after(run, run.n + 1, modelOf(habits, Class, run.n, [wanted], [{ value: "", reaches: [] }]));
 
-const fastVotes = (...values: readonly string[]) =>
-  values.map((value) => ({ ballot: { round: 1, node: values.length }, value }));
+function fastVotes(Class: ProcessClass, values: readonly string[]): Cluster {
+  const run = new Cluster(Class, values.length, true);
+  for (const [node, value] of values.entries()) run.voteFast(node, value);
+  return run;
+}
 
-export function fastPaxosStages(Class: ProcessClass): readonly Stage<V>[] {
-  const smallest = fastModelOf(Class, 3, ["pumps"]);
-  const largest = fastModelOf(Class, 5, ["roads", "pumps", "drains"]);
+/** Decides the drains in the fast round with as few votes as possible, gives the pumps the others, and lets the Mayor hear those first. */
+function collision(run: Cluster, order: readonly NodeId[], silent: number): string {
+  const { n } = run;
+  let votes = 0;
+  for (; votes < n && run.decisions.length === 0; votes++) {
+    run.voteFast(order[votes]!, "drains");
+    run.accept(n, [order[votes]!]);
+  }
+  for (const node of order.slice(votes + silent)) run.voteFast(node, "pumps");
+  // A small fast quorum can decide both values at once.
+  run.accept(n, order.slice(votes));
+  if (run.disagrees)
+    return `${formatCount(n, "acceptor")}, where two fast quorums of ${votes} need not have one in common`;
+  const promises = run.prepare(n, "pumps", order.toReversed());
+  run.accept(n, order);
+  const quorums = `${formatCount(n, "acceptor")}, a fast quorum of ${votes} and ${formatCount(promises, "promise")}`;
+  return promises + 2 * votes > 2 * n ? quorums : `${quorums}, where c + 2q is not more than 2N`;
+}
+
+function splitQuorums(habits: Habits): ScriptedRun | string {
+  for (const n of sizes) {
+    // The value that wins a tie may be the one with the lowest acceptor, or the one with the highest.
+    const plays = [
+      (run: Cluster): string => splitRun(run, n, n),
+      ...[nodes(n), nodes(n).toReversed()].flatMap((order) =>
+        [0, 1].map((silent) => (run: Cluster) => collision(run, order, silent)),
+      ),
+    ];
+    for (const play of plays) {
+      const run = new Cluster(habits.Class, n, true);
+      const name = play(run);
+      const model = (Class: ProcessClass): Model<V> => ({
+        ...withOutsiders(
+          modelOf(habits, Class, n, ["pumps"], [{ value: "", reaches: [] }]),
+          [n + 1],
+          run.supplied,
+        ),
+        properties: asProperties([agreement()]),
+      });
+      if (run.disagrees) return { name, script: run.script, modelOf: model };
+    }
+  }
+  return quorumsIntersect;
+}
+
+function stagesOf(habits: Habits, Class: ProcessClass): readonly Stage<V>[] {
+  const smallest = modelOf(habits, Class, 3, ["pumps"]);
+  const largest = modelOf(habits, Class, 5, ["roads", "pumps", "drains"]);
   return [
     // Without "learned implies chosen", an attack goes on until it has done real harm.
     {
       name: "three acceptors and two rounds",
       model: { ...smallest, properties: smallest.properties!.slice(0, 2) },
     },
-    { name: "three acceptors and two classic rounds", model: fastModelOf(Class, 3, ["drains", "pumps"], []) },
+    {
+      name: "three acceptors and two classic rounds",
+      model: modelOf(habits, Class, 3, ["drains", "pumps"], []),
+    },
     {
       name: "five acceptors that have voted four to one in the fast round",
-      model: afterRounds(Class, fastVotes("drains", "drains", "pumps", "drains", "drains"), "pumps"),
+      model: afterRun(
+        habits,
+        Class,
+        fastVotes(Class, ["drains", "drains", "pumps", "drains", "drains"]),
+        "pumps",
+      ),
     },
     {
       name: "three acceptors and an empty value in the fast round",
-      model: fastModelOf(Class, 3, [], reachingAll(3, ["", "pumps"])),
+      model: modelOf(habits, Class, 3, [], reachingAll(3, ["", "pumps"])),
     },
     {
       name: "four acceptors that have voted three to one for an empty value",
-      model: afterRounds(Class, fastVotes("", "", "", "pumps"), "pumps"),
+      model: afterRun(habits, Class, fastVotes(Class, ["", "", "", "pumps"]), "pumps"),
     },
     {
       name: "round 11, after a vote in round 9 and an empty value chosen in round 10",
-      model: afterRounds(Class, oddVotes, "roads"),
+      model: afterRun(habits, Class, oddVotes(habits, Class, 3), "roads"),
     },
     {
       name: "five acceptors and four rounds",
-      model: {
-        ...largest,
-        properties: [...largest.properties!, noRival(5, lensFor(5)) as unknown as Property<V>],
-      },
+      model: withInvariant(habits, rulesFor(habits, 5), largest),
       runs: 1_000,
     },
   ];
+}
+
+export function fastPaxosChecks(Listed: ProcessClass): Checks {
+  const habits = new Habits(Listed, true);
+  const small = (Class: ProcessClass): Model<V> => modelOf(habits, Class, 3, []);
+  const steps = [oneVoteInABallot(rulesFor(habits, 3)), ...acceptorSteps(rulesFor(habits, 3))];
+  const more = ["drains", "pumps", ""].map((value) => ({
+    from: 4,
+    to: 2,
+    message: { kind: "fastProposal", value },
+  }));
+  return {
+    stages: (Class) => stagesOf(habits, Class),
+    missing: habits.missing,
+    proof(model) {
+      const rules = rulesFor(habits, (model.nodes as readonly string[]).indexOf("the Mayor"));
+      return habits.missing.length > 0
+        ? []
+        : [...asProperties([oneVoteInABallot(rules)]), ...proofOf(habits, rules)];
+    },
+    quorums: () => splitQuorums(habits),
+    ...(habits.missing.length === 0 && { steps: () => loneAcceptor(habits, small, { steps, more }) }),
+    progress: () =>
+      stuckRun(Listed, small, undisturbedBallots(habits), stillDecides("three acceptors and the fast round")),
+  };
 }

@@ -1,4 +1,5 @@
 /** Checks a lesson's listing, and attacks it without each of its lettered lines. */
+import { muted, type Model } from "../../engine/check/index.ts";
 import { keepingOrder, TwinError, type ProtocolTypes, type Script } from "../../protocols/core/index.ts";
 import { formatList } from "../../text/index.ts";
 import {
@@ -12,30 +13,19 @@ import {
 } from "../../figures/index.ts";
 import type { PlayerView } from "../../figures/player/index.ts";
 import {
+  replayedResult,
+  stagedResult,
   verifyInStages,
-  type Stage,
   type StagedResult,
   withModelTimeLimit,
+  withWatchdog,
   TimeLimitError,
 } from "../../tools/verify/index.ts";
 import { playbackOfAttack } from "./attack.ts";
 import { ClassSource, type ProcessClass } from "./class-source.ts";
+import type { Checks, Recording, ScriptedRun, Subject, Trial } from "./subject.ts";
 
 type V = ProtocolTypes;
-
-/** A run of the model of one stage. */
-export interface Recording {
-  readonly stage: number;
-  readonly script: Script<V>;
-}
-
-export interface Subject {
-  /** The checks of a class that has the messages of the listing, the smallest first. */
-  readonly stages: (Class: ProcessClass) => readonly Stage<V>[];
-  readonly notChecked: string;
-  /** By letter. A recording only saves the search: it counts if it still ends in a violation when it is replayed. */
-  readonly recorded: Readonly<Record<string, Recording>>;
-}
 
 /** The checker, set up for the listing of one lesson. */
 export interface Harness {
@@ -51,37 +41,47 @@ export interface Harness {
   readonly subject: Subject;
 }
 
+/** As in the stages, a step that takes longer than this never ends. */
+const stepSeconds = 2;
+
+/** Runs the learner's code outside a search. */
+const watched = async <T>(work: () => T): Promise<T> =>
+  withWatchdog(stepSeconds, async (watch) => watch(() => muted(work), 10));
+
 /** An edit may depend on the order in which a collection was filled. The check then keeps that order, instead of refusing the edit. */
-async function withOrderIfNeeded<T>(subject: Subject, work: (subject: Subject) => Promise<T>): Promise<T> {
+async function withOrderIfNeeded<T>(work: (adapt: Adapter) => Promise<T>): Promise<T> {
   try {
-    return await work(subject);
+    return await work((Class) => Class);
   } catch (error) {
     const { cause } = error as Error;
     if (!(cause instanceof TwinError) || cause.sortedPlace === null) throw error;
-    return work({ ...subject, stages: (Class) => subject.stages(keepingOrder(Class)) });
+    return work(keepingOrder);
   }
 }
 
-export const harnessFor = (listed: Subject): Harness => ({
-  subject: listed,
-  check: async (Class) =>
-    withOrderIfNeeded(listed, async (subject) =>
-      verifyInStages(subject.stages(Class), {
-        notChecked: `${subject.notChecked} If you have deleted a line, a pass does not show that it is unnecessary.`,
-        // An edit may leave messages that the sheet cannot read, or names that a copy cannot see. The usual player then shows the run.
-        draw: (stage, script) =>
-          ifItFits(() => replay(subject, new ClassSource(Class), undefined, { stage, script })) ?? undefined,
-      }),
-    ),
+type Adapter = (Class: ProcessClass) => ProcessClass;
+
+export const harnessFor = (subject: Subject): Harness => ({
+  subject,
+  check: async (Class) => withOrderIfNeeded(async (adapt) => check(subject, Class, adapt)),
   async strike(Class, letter) {
     const source = new ClassSource(Class);
+    const lines = letteredLines(source, letter);
+    const checks = await watched(() => subject.checksOf(Class));
     const strikes: Strike[] = [];
-    for (const { method, line } of letteredLines(source, letter))
+    for (const { method, line } of lines)
       strikes.push({
         letter: line.letter!,
         method,
         text: line.text,
-        attack: await withOrderIfNeeded(listed, async (subject) => attackOn(subject, source, line)),
+        attack: await withOrderIfNeeded(async (adapt) =>
+          attackOn(
+            { ...checks, stages: (one) => checks.stages(adapt(one)) },
+            subject.recorded[line.letter!],
+            source,
+            line,
+          ),
+        ),
       });
     const playback = { ...strikes.find((strike) => strike.letter === letter)!.attack, strikes };
     return withDisplay({ playback }, () => ({
@@ -90,6 +90,54 @@ export const harnessFor = (listed: Subject): Harness => ({
     }));
   },
 });
+
+/** Tries the quorums, the stages, the steps of the proof and progress, in that order. */
+async function check(subject: Subject, Class: ProcessClass, adapt: Adapter): Promise<StagedResult<V>> {
+  const checks = await watched(() => subject.checksOf(adapt(Class)));
+  // An edit may leave messages that the sheet cannot read, or names that a copy cannot see. The usual player then shows the run.
+  const drawn = ({ script, modelOf }: Omit<ScriptedRun, "name">, title?: string): Playback | undefined =>
+    ifItFits(() =>
+      playbackOfAttack({
+        source: new ClassSource(Class),
+        script,
+        title,
+        proof: checks.proof,
+        modelOf: (one) => modelOf(adapt(one)),
+      }),
+    ) ?? undefined;
+  const findings: string[] = [];
+  const violationBy = async (trial: Trial | undefined): Promise<StagedResult<V> | undefined> => {
+    const found = trial && (await watched(trial));
+    if (typeof found === "string") findings.push(found);
+    if (typeof found !== "object") return undefined;
+    const model = found.modelOf(adapt(Class));
+    const result = await watched(() => replayedResult(model, found.script));
+    return stagedResult([{ name: found.name, model }], [result], {
+      draw: (_, script) => drawn({ ...found, script }),
+    });
+  };
+  const split = await violationBy(checks.quorums);
+  if (split !== undefined) return split;
+  const stages = await watched(() => checks.stages(adapt(Class)));
+  const options = {
+    notChecked: `${subject.notChecked} If you have deleted a line, a pass does not show that it is unnecessary.`,
+    draw: (stage: number, script: Script<V>) =>
+      drawn({ script, modelOf: (one) => checks.stages(one)[stage]!.model }),
+  };
+  const searched = await verifyInStages(stages, options);
+  const violated = searched.verdict === "violated" ? searched : await violationBy(checks.steps);
+  if (violated !== undefined) return violated;
+  if (checks.missing.length > 0) {
+    const title = `No verdict on ${Class.name}: the check needs ${formatList(checks.missing)}. It could only compare the decisions.`;
+    return stagedResult(stages, searched.results, options, { findings: [], doubt: { title } });
+  }
+  const progress = await watched(checks.progress);
+  if (typeof progress === "string")
+    return stagedResult(stages, searched.results, options, { findings: [...findings, progress] });
+  const playback = drawn(progress, progress.name);
+  const title = `No violation found in ${Class.name}, but it can get stuck.${playback ? "" : ` ${progress.name}`}`;
+  return stagedResult(stages, searched.results, options, { findings, doubt: { title, playback } });
+}
 
 function letteredLines({ Class, methods }: ClassSource, wanted: string) {
   const found = methods.flatMap(({ name, lines }) =>
@@ -109,31 +157,29 @@ function letteredLines({ Class, methods }: ClassSource, wanted: string) {
   throw new RangeError(`${Class.name} has no line with the letter ${JSON.stringify(wanted)}. ${others}`);
 }
 
-function replay(
-  { stages }: Subject,
-  source: ClassSource,
-  without: CodeLine | undefined,
-  { stage, script }: Recording,
-): Playback | null {
-  return playbackOfAttack({ source, without, script, modelOf: (Class) => stages(Class)[stage]!.model });
-}
-
-export async function searchFor({ stages }: Subject, Class: ProcessClass): Promise<Recording | null> {
-  const { results } = await verifyInStages(stages(Class));
+export async function searchFor({ stages }: Checks, Class: ProcessClass): Promise<Recording | null> {
+  const { results } = await verifyInStages(await watched(() => stages(Class)));
   const { counterexample } = results.at(-1)!;
   return counterexample && { stage: results.length - 1, script: counterexample.script };
 }
 
-async function attackOn(subject: Subject, source: ClassSource, without: CodeLine): Promise<Playback> {
+async function attackOn(
+  checks: Checks,
+  recorded: Recording | undefined,
+  source: ClassSource,
+  without: CodeLine,
+): Promise<Playback> {
   const letter = without.letter!;
-  const names = subject.stages(source.Class).map(({ name }) => name);
+  const names = (await watched(() => checks.stages(source.Class))).map(({ name }) => name);
   const attempt = (recording: Recording | null | undefined): Playback | null => {
-    const run = recording && replay(subject, source, without, recording);
-    return run ? { ...run, note: `Found with ${names[recording.stage]}.` } : null;
+    if (!recording || recording.stage >= names.length) return null;
+    const { stage, script } = recording;
+    const modelOf = (Class: ProcessClass): Model<V> => checks.stages(Class)[stage]!.model;
+    const run = playbackOfAttack({ source, without, script, proof: checks.proof, modelOf });
+    return run && { ...run, note: `Found with ${names[stage]}.` };
   };
   const attack =
-    unlessTooSlow(() => attempt(subject.recorded[letter])) ??
-    attempt(await searchFor(subject, source.copy({ without })));
+    unlessTooSlow(() => attempt(recorded)) ?? attempt(await searchFor(checks, source.copy({ without })));
   if (attack === null) {
     return {
       ...noRun,

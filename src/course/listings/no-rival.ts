@@ -1,15 +1,14 @@
 /** The invariant of the proof, in a form that fails at the proposal. Random runs seldom go on until two values are chosen. */
 import {
   formatValue,
-  isAbove,
   nodes,
   sameBallot,
   sameData,
   type Ballot,
   type NodeId,
-  type NodeSet,
   type Property,
 } from "../../protocols/core/index.ts";
+import type { Rules } from "./paxos-proof.ts";
 import type { ListedPaxos } from "./paxos-protocol.ts";
 
 interface Deed {
@@ -19,23 +18,18 @@ interface Deed {
   readonly value: string | null;
 }
 
-interface Quorums {
-  readonly isChosenBy: (voters: NodeSet, ballot: Ballot) => boolean;
-  readonly ballotInWords: (ballot: Ballot) => string;
-}
-
 /** It remembers the order of the run, so it does not suit an exhaustive search. */
 export const noRival = (
-  n: number,
-  { isChosenBy, ballotInWords }: Quorums,
+  { n, isAbove, isChosenBy, ballotInWords }: Rules,
+  name = "once a value is proposed, no other can be chosen at a lower ballot",
 ): Property<ListedPaxos, readonly Deed[]> => ({
-  name: "once a value is proposed, no other can be chosen at a lower ballot",
+  name,
   initial: [],
   watches: ["send"],
   observe(deeds, node, event) {
-    if (event.kind !== "send" || !("ballot" in event.message) || event.message.kind === "prepare")
-      return deeds;
+    if (event.kind !== "send") return deeds;
     const { message } = event;
+    if (message.kind !== "promise" && message.kind !== "accept" && message.kind !== "accepted") return deeds;
     const deed = {
       node,
       kind: message.kind,

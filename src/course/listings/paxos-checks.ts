@@ -1,133 +1,298 @@
-/** The models in which the listings of lessons 02 and 03 are checked. */
-import type { Model, Sometimes, SystemState } from "../../engine/check/index.ts";
+/** The checks of the listings of lessons 02 and 03. They know a program only by what its nodes send, save and decide. */
+import { explore, type Model, type Sometimes } from "../../engine/check/index.ts";
 import {
-  committee,
   formatBallot,
-  majority,
   markPure,
   nodes,
+  protocolOf,
   sameData,
-  type Ballot,
-  type NamedPredicate,
+  type Effect,
   type NodeId,
+  type Picture,
   type Property,
+  type Protocol,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
-import { singleDecreeSafety } from "../../protocols/single-decree/index.ts";
+import { agreement, learnedIsChosen, oneValueChosen, validity } from "../../protocols/properties/index.ts";
+import { voteIn } from "../../protocols/single-decree/index.ts";
+import { formatCount, formatList } from "../../text/index.ts";
 import type { Stage } from "../../tools/verify/index.ts";
 import type { ProcessClass } from "./class-source.ts";
 import { noRival } from "./no-rival.ts";
-import { paxosProtocol, type ListedPaxos } from "./paxos-protocol.ts";
+import { acceptorSteps, proposerSteps, type Rules } from "./paxos-proof.ts";
+import { paxosProtocol } from "./paxos-protocol.ts";
+import { Cluster, Habits, propose } from "./paxos-runs.ts";
+import { stuckRun, type Attempt } from "./progress.ts";
+import { withOutsiders, type Envelope, type Message } from "./rehearsal.ts";
+import { sizes, wardNames, type Checks, type ScriptedRun } from "./subject.ts";
 
 type V = ProtocolTypes;
 type Request = NonNullable<Model<V>["requests"]>[number];
 
-export const asks = (node: NodeId, value: string): Request => ({ node, request: { kind: "propose", value } });
+export const asks = (node: NodeId, value: string): Request => ({ node, request: propose(value) });
 
-export const decides = (name: string, isMeant: (ballot: Ballot) => boolean): Sometimes<V> => ({
-  name,
-  event: (_, event) => event.kind === "decide" && isMeant((event.decision as ListedPaxos["decision"]).ballot),
+export const decides: Sometimes<V> = {
+  name: "a value is decided",
+  event: (_, event) => event.kind === "decide",
+};
+
+export const asProperties = (properties: readonly unknown[]): readonly Property<V>[] =>
+  (properties as readonly Property<V>[]).map((property) => markPure(property));
+
+export const rulesOf = (habits: Habits, n: number, proof = "the proof"): Rules => ({
+  n,
+  proof,
+  isAbove: (a, b) => habits.isAbove(a, b),
+  isChosenBy: (voters, ballot) => habits.isChosenBy(n, voters, ballot),
+  ballotInWords: (ballot) => `ballot ${formatBallot(ballot)}`,
 });
 
-export function modelOf(Class: ProcessClass, n: number, requests: readonly Request[], crashes = 0): Model<V> {
-  return {
-    protocol: paxosProtocol(Class, n, Class.name),
-    nodes: committee.slice(0, n),
-    requests,
-    requestOrder: "listed",
-    properties: singleDecreeSafety(majority(nodes(n))).map((property) => markPure(property)),
-    sometimes: [decides("a value is decided", () => true)],
-    network: { kind: "set" },
-    crashes: { most: crashes },
-  } as unknown as Model<V>;
+/** The properties of the votes, which are judged by the program's own quorums. */
+export function votingProperties(habits: Habits, rules: Rules): readonly Property<V>[] {
+  const lens = { ...rules, voteIn: voteIn as never };
+  return habits.missing.length > 0 ? [] : asProperties([oneValueChosen(lens), learnedIsChosen(lens)]);
 }
 
-const twoBallots = [asks(0, "drains"), asks(1, "pumps")];
-const threeBallots = [...twoBallots, asks(0, "roads")];
+/** A protocol whose messages are narrated and drawn, if they are still those of the lesson. */
+export function narrated(habits: Habits, Class: ProcessClass, n: number): Protocol<V> {
+  if (habits.missing.length > 0) return habits.withValues(protocolOf(Class, n) as Protocol<V>);
+  const protocol = paxosProtocol(Class, n, Class.name) as unknown as Protocol<V>;
+  const picture = protocol.phrases!.picture as Picture<V>;
+  const sheet = { ...picture.sheet!, ...({ isChosenBy: rulesOf(habits, n).isChosenBy } as object) };
+  return habits.withValues({ ...protocol, phrases: { ...protocol.phrases, picture: { ...picture, sheet } } });
+}
 
-type Vote = ListedPaxos["decision"];
+function modelOf(
+  habits: Habits,
+  Class: ProcessClass,
+  n: number,
+  requests: readonly Request[],
+  crashes = 0,
+): Model<V> {
+  return {
+    protocol: narrated(habits, Class, n),
+    nodes: wardNames(n),
+    requests,
+    requestOrder: "listed",
+    properties: [...asProperties([agreement(), validity()]), ...votingProperties(habits, rulesOf(habits, n))],
+    sometimes: [decides],
+    network: { kind: "set" },
+    crashes: { most: crashes },
+  };
+}
+
+/** A model for random runs, which also checks the invariant of the proof. */
+export const withInvariant = (habits: Habits, rules: Rules, model: Model<V>): Model<V> =>
+  habits.missing.length > 0
+    ? model
+    : { ...model, properties: [...model.properties!, ...asProperties([noRival(rules)])] };
 
 /**
- * Starts a model after each acceptor has cast the given vote.
+ * Starts a model after a run, of which only the votes remain.
  * @param witness the node that is sent those votes, from which the properties and the sheet learn of them.
  */
-export function afterVotes(votes: readonly Vote[], witness: NodeId, model: Model<V>): Model<V> {
-  const { protocol, properties = [] } = model;
-  const round = Math.max(...votes.map(({ ballot }) => ballot.round));
+export function after(run: Cluster, witness: NodeId, model: Model<V>): Model<V> {
+  const votes = (effects: readonly Effect<V>[]): readonly Effect<V>[] =>
+    effects
+      .flatMap((effect) =>
+        effect.kind === "send" && (effect.message as Message).kind === "accepted"
+          ? { ...effect, to: witness }
+          : [],
+      )
+      .filter((vote, at, all) => all.findIndex((other) => sameData(other, vote)) === at);
   return {
-    ...model,
-    protocol: {
-      ...protocol,
-      initial(node) {
-        const vote = votes[node];
-        return {
-          ...(protocol.initial(node) as object),
-          round,
-          ...(vote && { promised: vote.ballot, accepted: vote }),
-        };
-      },
-      step(state, input, context) {
-        const vote = votes[context.self];
-        if (input.kind !== "start" || vote === undefined) return protocol.step(state, input, context);
-        return { state, effects: [{ kind: "send", to: witness, message: { kind: "accepted", ...vote } }] };
-      },
-    },
-    properties: properties.filter(({ name }) => name !== "validity"),
+    ...run.before(model, votes),
+    properties: model.properties!.filter(({ name }) => name !== "validity"),
   };
 }
 
 /** Some bugs need unusual data: rounds that sort differently as strings, and a value that is falsy. */
-export const oddVotes: readonly Vote[] = [9, 10, 10].map((round) => ({
-  ballot: { round, node: 1 },
-  value: round === 9 ? "pumps" : "",
-}));
-
-/** A model for random runs, which also checks the invariant of the proof. */
-function randomModelOf(Class: ProcessClass, n: number, requests: readonly Request[], crashes = 0): Model<V> {
-  const model = modelOf(Class, n, requests, crashes);
-  const invariant = noRival(n, {
-    isChosenBy: (voters) => 2 * voters.length > n,
-    ballotInWords: (ballot) => `ballot ${formatBallot(ballot)}`,
-  });
-  return { ...model, properties: [...model.properties!, invariant as unknown as Property<V>] };
+export function oddVotes({ hasMayor }: Habits, Class: ProcessClass, next: NodeId): Cluster {
+  const [run, proposer] = [new Cluster(Class, 3, hasMayor), hasMayor ? 3 : 1];
+  for (const [round, value, voters] of [
+    [9, "pumps", [0]],
+    [10, "", [1, 2]],
+  ] as const) {
+    run.skipTo(proposer, round, value);
+    run.prepare(proposer, value, [1, 2, 0]);
+    run.voteUnheard(proposer, voters);
+  }
+  run.skipTo(next, 11, "roads");
+  return run;
 }
 
-const hasUnsavedVote = ({ state, disk }: SystemState<ListedPaxos>["nodes"][number]): boolean =>
-  state !== null && !sameData(state.accepted, disk?.accepted ?? null);
+/** Decides the drains with the first acceptors, and then asks the last ones for promises. */
+export function splitRun(run: Cluster, first: NodeId, second: NodeId): string {
+  const [upwards, downwards] = [nodes(run.n), nodes(run.n).toReversed()];
+  run.prepare(first, "drains", upwards);
+  const votes = run.accept(first, upwards);
+  const promises = run.prepare(second, "pumps", downwards);
+  run.accept(second, downwards);
+  return `${formatCount(run.n, "acceptor")}, where ${formatCount(votes, "vote")} and ${formatCount(promises, "promise")} need not have one in common`;
+}
 
-/** A missing write may take many ballots to do harm, so this looks for it directly. */
-const votesAreSaved: NamedPredicate<ListedPaxos> = {
-  name: "every vote is on stable storage",
-  holds: (system) => !system.nodes.some(hasUnsavedVote),
-  explain: (system) =>
-    `node ${system.nodes.findIndex(hasUnsavedVote)}'s vote in memory differs from what it would read after a crash`,
-};
+export const quorumsIntersect =
+  "Tried the quorums for 1 to 12 acceptors: they intersect as the proof requires.";
 
+function splitQuorums(habits: Habits): ScriptedRun | string {
+  for (const n of sizes) {
+    const run = new Cluster(habits.Class, n);
+    const name = splitRun(run, Math.min(1, Math.max(0, n - 2)), n - 1);
+    const model = (Class: ProcessClass): Model<V> => ({
+      ...modelOf(habits, Class, n, [asks(0, "drains"), asks(n - 1, "pumps")]),
+      properties: asProperties([agreement()]),
+    });
+    if (run.disagrees) return { name, script: run.script, modelOf: model };
+  }
+  return quorumsIntersect;
+}
+
+/**
+ * Gives one acceptor the requests of several ballots in every order, which reaches further than any search of a whole system.
+ * @param others its model, in which it is node 2.
+ */
+export function loneAcceptor(
+  habits: Habits,
+  others: (Class: ProcessClass) => Model<V>,
+  {
+    steps,
+    more = [],
+    crashes = 0,
+  }: { steps: readonly unknown[]; more?: readonly Envelope[]; crashes?: number },
+): ScriptedRun | string {
+  const ballots = [
+    [1, "drains"],
+    [9, "drains"],
+    [10, ""],
+  ] as const;
+  const requests = (habits.hasMayor ? [3] : [0, 1]).flatMap((proposer) =>
+    ballots.flatMap(([round, value], at) => {
+      const run = new Cluster(habits.Class, 3, habits.hasMayor);
+      run.skipTo(proposer, round, value);
+      const since = run.sent.length;
+      run.prepare(proposer, proposer === 1 && at > 0 ? "pumps" : value, [0, 1, 2]);
+      return ["prepare", "accept"].flatMap((kind) =>
+        run
+          .sentOf(kind, since)
+          .slice(0, 1)
+          .map((sent) => ({ ...sent, to: 2 })),
+      );
+    }),
+  );
+  const modelWith =
+    (messages: readonly Envelope[]) =>
+    (Class: ProcessClass): Model<V> => {
+      const { sometimes: _, ...model } = others(Class);
+      const outsiders = [0, 1, 3, 4, 5];
+      return {
+        ...withOutsiders(model, outsiders, messages),
+        requests: [],
+        properties: asProperties(steps),
+        crashes: { most: crashes, nodes: [2] },
+      };
+    };
+  const name = `one acceptor that gets the requests of ${formatCount(requests.length / 2, "ballot")} in any order${crashes > 0 ? ", and may crash twice" : ""}`;
+  const { violation, ended } = explore(modelWith([...requests, ...more])(habits.Class), { states: 50_000 });
+  if (violation === null)
+    return `${ended === "exhausted" ? "Proved" : "Only tried"} for ${name}: it keeps its promises, and reports its highest vote.`;
+  const { script } = violation;
+  const used = [...requests, ...more].filter((sent) =>
+    script.some((action) => "message" in action && sameData(action.message, sent.message)),
+  );
+  return { name, script, modelOf: modelWith(used) };
+}
+
+/** Two ballots, because a proposer's first one may be below a rival's. */
+export function undisturbedBallots(habits: Habits): readonly Attempt[] {
+  return habits.workingSets.map((acceptors) => {
+    const proposer = habits.hasMayor ? 3 : acceptors[0]!;
+    const live = [...new Set([proposer, ...acceptors])];
+    const down = wardNames(3).filter((_, node) => !acceptors.includes(node));
+    const name = habits.hasMayor ? "the Mayor" : wardNames(3)[proposer]!;
+    return {
+      live,
+      play(run) {
+        for (let ballots = 0; ballots < 2 && run.decisions.length === 0; ballots++) {
+          run.request(proposer, propose("roads"));
+          run.deliver(
+            ({ to }) => live.includes(to),
+            () => run.decisions.length > 0,
+          );
+        }
+      },
+      failure: `In the end ${name} runs two ballots undisturbed${down.length > 0 ? `, with only ${formatList(down)} down` : ""}, and neither decides.`,
+    };
+  });
+}
+
+export const stillDecides = (bounds: string): string =>
+  `${bounds}: from every state, an undisturbed ballot still decides`;
+
+/** What explains an attack, in the order in which a step that breaks several is blamed. */
+export const proofOf = (habits: Habits, rules: Rules): readonly Property<V>[] =>
+  habits.missing.length > 0
+    ? []
+    : asProperties([
+        ...acceptorSteps(rules),
+        ...proposerSteps(rules, habits.promisesFor(rules.n)),
+        noRival(rules, "the value-selection rule"),
+        { ...learnedIsChosen({ ...rules, voteIn: voteIn as never }), name: "the learning rule" },
+      ]);
+
+const twoBallots = [asks(0, "drains"), asks(1, "pumps")];
+const threeBallots = [...twoBallots, asks(0, "roads")];
 const rivals = [0, 1, 2, 0, 1].map((node) => asks(node, ["drains", "pumps", "roads"][node]!));
 
-export const paxosStages = (Class: ProcessClass): readonly Stage<V>[] => [
-  { name: "three nodes and two ballots", model: modelOf(Class, 3, twoBallots) },
-  { name: "three nodes and three ballots", model: modelOf(Class, 3, threeBallots) },
-  {
-    name: "round 11, after a vote in round 9 and an empty value chosen in round 10",
-    model: afterVotes(oddVotes, 0, modelOf(Class, 3, [asks(0, "roads")])),
-  },
-  { name: "five nodes and five ballots", model: randomModelOf(Class, 5, rivals), runs: 1_000 },
-];
+function checksWith(habits: Habits, stages: Checks["stages"], proof: string, crashes: number): Checks {
+  const small = (Class: ProcessClass): Model<V> => modelOf(habits, Class, 3, twoBallots);
+  return {
+    stages,
+    missing: habits.missing,
+    proof: (model) => proofOf(habits, rulesOf(habits, (model.nodes as readonly string[]).length, proof)),
+    quorums: () => splitQuorums(habits),
+    ...(habits.missing.length === 0 && {
+      steps: () => loneAcceptor(habits, small, { steps: acceptorSteps(rulesOf(habits, 3, proof)), crashes }),
+    }),
+    progress: () =>
+      stuckRun(habits.Class, small, undisturbedBallots(habits), stillDecides("three nodes and two ballots")),
+  };
+}
 
-export const durablePaxosStages = (Class: ProcessClass): readonly Stage<V>[] => [
-  { name: "three nodes, two proposers and a crash", model: modelOf(Class, 3, twoBallots, 1) },
-  {
-    name: "three nodes, two ballots of one proposer, and a crash",
-    model: modelOf(Class, 3, [asks(0, "drains"), asks(0, "pumps")], 1),
-  },
-  { name: "three nodes and three ballots", model: modelOf(Class, 3, threeBallots) },
-  {
-    name: "three nodes, five ballots and three crashes",
-    model: {
-      ...randomModelOf(Class, 3, rivals, 3),
-      invariants: [votesAreSaved as unknown as NamedPredicate<V>],
+const randomModelOf = (habits: Habits, Class: ProcessClass, n: number, crashes = 0): Model<V> =>
+  withInvariant(habits, rulesOf(habits, n), modelOf(habits, Class, n, rivals, crashes));
+
+export function paxosChecks(Listed: ProcessClass): Checks {
+  const habits = new Habits(Listed, false);
+  const stages = (Class: ProcessClass): readonly Stage<V>[] => [
+    { name: "three nodes and two ballots", model: modelOf(habits, Class, 3, twoBallots) },
+    { name: "three nodes and three ballots", model: modelOf(habits, Class, 3, threeBallots) },
+    ...(habits.missing.length > 0
+      ? []
+      : [
+          {
+            name: "round 11, after a vote in round 9 and an empty value chosen in round 10",
+            model: after(oddVotes(habits, Class, 0), 0, modelOf(habits, Class, 3, [asks(0, "roads")])),
+          },
+        ]),
+    { name: "five nodes and five ballots", model: randomModelOf(habits, Class, 5), runs: 1_000 },
+  ];
+  return checksWith(habits, stages, "the proof", 0);
+}
+
+export function durablePaxosChecks(Listed: ProcessClass): Checks {
+  const habits = new Habits(Listed, false);
+  const stages = (Class: ProcessClass): readonly Stage<V>[] => [
+    { name: "three nodes, two proposers and a crash", model: modelOf(habits, Class, 3, twoBallots, 1) },
+    {
+      name: "three nodes, two ballots of one proposer, and a crash",
+      model: modelOf(habits, Class, 3, [asks(0, "drains"), asks(0, "pumps")], 1),
     },
-    runs: 500,
-  },
-];
+    { name: "three nodes and three ballots", model: modelOf(habits, Class, 3, threeBallots) },
+    {
+      name: "three nodes, five ballots and three crashes",
+      model: randomModelOf(habits, Class, 3, 3),
+      runs: 500,
+    },
+  ];
+  return checksWith(habits, stages, "lesson 02's proof", 2);
+}

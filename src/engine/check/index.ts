@@ -1,5 +1,6 @@
 export { explore, explorer } from "./explorer.ts";
 export { racingExplorer } from "./race.ts";
+export { guardedProtocol } from "./step.ts";
 export {
   type MessageSetStep,
   type MessageSetReport,

@@ -2,7 +2,7 @@
 import type { Model } from "../../engine/check/index.ts";
 import { SettingError, type ProtocolTypes, type Script } from "../../protocols/core/index.ts";
 import { escapeXml, formatCount } from "../../text/index.ts";
-import { withDisplay, type Playback } from "../../figures/index.ts";
+import { playbackHtml, playbackText, withDisplay, type Playback } from "../../figures/index.ts";
 import { NotebookProgress, resultHtml, verdictHtml } from "./display.ts";
 import {
   assuming,
@@ -30,6 +30,14 @@ export interface StagedResult<V extends ProtocolTypes> {
   readonly verdict: "passed" | "violated" | "inconclusive";
   /** The result of each stage, up to the first violation. */
   readonly results: readonly VerificationResult<V>[];
+}
+
+/** What other checks than the stages add to a verdict that has no violation. */
+export interface Addenda {
+  /** A sentence on each check that has passed. */
+  readonly findings: readonly string[];
+  /** Replaces the title, and makes the verdict inconclusive. */
+  readonly doubt?: { readonly title: string; readonly playback?: Playback | undefined } | undefined;
 }
 
 interface StageOptions<V extends ProtocolTypes> {
@@ -147,10 +155,12 @@ function findingOf<V extends ProtocolTypes>(
   };
 }
 
-function stagedResult<V extends ProtocolTypes>(
+/** @param results one for each stage, up to the first violation. */
+export function stagedResult<V extends ProtocolTypes>(
   stages: readonly Stage<V>[],
   results: readonly VerificationResult<V>[],
   { seed = 1, notChecked, draw }: StageOptions<V>,
+  { findings: more, doubt }: Addenda = { findings: [] },
 ): StagedResult<V> {
   const last = results.at(-1)!;
   if (last.outcome.kind === "violated") {
@@ -165,8 +175,10 @@ function stagedResult<V extends ProtocolTypes>(
     }));
   }
   const findings = results.map((result, index) => findingOf(stages[index]!, result, results.slice(0, index)));
-  const isDoubtful = findings.some(({ isInconclusive }) => isInconclusive);
-  const title = `No violation found in ${last.protocol}${isDoubtful ? ", but the check is inconclusive" : ""}.`;
+  const isDoubtful = doubt !== undefined || findings.some(({ isInconclusive }) => isInconclusive);
+  const title =
+    doubt?.title ??
+    `No violation found in ${last.protocol}${isDoubtful ? ", but the check is inconclusive" : ""}.`;
   const sections = results.map((result, index) => {
     const evidence =
       stages[index]!.runs === undefined ? evidenceLines(result) : evidenceLines(result).slice(0, 1);
@@ -175,10 +187,20 @@ function stagedResult<V extends ProtocolTypes>(
     );
     return `<details><summary>${escapeXml(findings[index]!.text)}</summary>${details.join("")}</details>`;
   });
-  const caveats = notChecked === undefined ? [] : [`Not checked: ${notChecked}`];
-  const body = [...sections, ...caveats.map((text) => `<p>${escapeXml(text)}</p>`)].join("");
+  const caveats = [...more, ...(notChecked === undefined ? [] : [`Not checked: ${notChecked}`])];
+  const run = doubt?.playback;
+  const body = [
+    run ? playbackHtml(run) : "",
+    ...sections,
+    ...caveats.map((text) => `<p>${escapeXml(text)}</p>`),
+  ].join("");
   return withDisplay({ verdict: isDoubtful ? "inconclusive" : "passed", results }, () => ({
     "text/html": verdictHtml({ kind: "held", isDoubtful, title }, body),
-    "text/plain": [title, ...findings.map(({ text }) => text), ...caveats].join("\n"),
+    "text/plain": [
+      title,
+      ...(run ? [playbackText(run)] : []),
+      ...findings.map(({ text }) => text),
+      ...caveats,
+    ].join("\n"),
   }));
 }

@@ -25,6 +25,7 @@ describe.each(listings)(
   "the listing of $lesson",
   { timeout: 300_000 },
   ({ lesson, harness, source, lines }) => {
+    const checks = harness.subject.checksOf(source.Class);
     const lettered = lines.filter(({ letter }) => letter !== undefined);
 
     test("has a recorded attack of at most 25 steps on each lettered line, which needs that line to be struck", async () => {
@@ -35,7 +36,7 @@ describe.each(listings)(
         expect(attack.title).toMatch(new RegExp(`^Without line ${letter}: `));
         const { stage, script } = harness.subject.recorded[letter]!;
         const Struck = source.copy({ without: lettered.find((line) => line.letter === letter) });
-        expect(playIn(harness.subject.stages(Struck)[stage]!.model, script).violation, letter).not.toBeNull();
+        expect(playIn(checks.stages(Struck)[stage]!.model, script).violation, letter).not.toBeNull();
         expect(steps.length, letter).toBe(stepsOf(attack).length);
         expect(steps.length, letter).toBeLessThanOrEqual(25);
         const struck = methods
@@ -63,7 +64,7 @@ describe.each(listings)(
     });
 
     test.each(inTurn(lettered))("is broken by a new search without line $letter", async (without) => {
-      const attack = await searchFor(harness.subject, source.copy({ without }));
+      const attack = await searchFor(checks, source.copy({ without }));
       expect(attack!.script.length).toBeLessThanOrEqual(25);
     });
   },

@@ -40,13 +40,14 @@ function inOrderOfBallots(model: Model<ProtocolTypes>, script: Script<ProtocolTy
 const listings: string[] = [];
 for (const { lesson, harness } of lessons) {
   const source = new ClassSource(await classIn(lesson));
+  const checks = harness.subject.checksOf(source.Class);
   const attacks: string[] = [];
   for (const without of source.methods.flatMap(({ lines }) => lines).filter(({ letter }) => letter)) {
     const Struck = source.copy({ without });
-    const attack = await searchFor(harness.subject, Struck);
+    const attack = await searchFor(checks, Struck);
     if (attack === null) throw new Error(`Line ${without.letter} of lesson ${lesson} has no attack.`);
     console.log(`${lesson}, line ${without.letter}: ${attack.script.length} steps`);
-    const script = inOrderOfBallots(harness.subject.stages(Struck)[attack.stage]!.model, attack.script);
+    const script = inOrderOfBallots(checks.stages(Struck)[attack.stage]!.model, attack.script);
     attacks.push(`"${without.letter}":${JSON.stringify({ ...attack, script })}`);
   }
   listings.push(`"${source.Class.name}":{\n${attacks.join(",\n")}\n}`);

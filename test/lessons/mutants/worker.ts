@@ -3,7 +3,7 @@ import { parentPort } from "node:worker_threads";
 import * as listings from "../../../src/course/listings/index.ts";
 import { headline, verifyInStages as original, type Stage } from "../../../src/tools/verify/index.ts";
 import { ModelFault } from "../../../src/engine/check/index.ts";
-import type { ProtocolTypes } from "../../../src/protocols/core/index.ts";
+import { keepingOrder, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import type { Finding, Options } from "./checker.ts";
 
 let options: Options = {};
@@ -23,8 +23,15 @@ export const verifyInStages: typeof original = async (all) => {
   return check(stages, seed);
 };
 
-const checking = ({ subject }: listings.Harness): Pick<listings.Harness, "check"> => ({
-  check: async (Class) => verifyInStages(subject.stages(Class)),
+/** A harness has a fixed seed and runs all its stages, so other options need the stages alone. */
+const checking = (harness: listings.Harness): Pick<listings.Harness, "check"> => ({
+  async check(Class) {
+    if (options.only !== undefined || (options.seed ?? 1) !== 1)
+      return verifyInStages(harness.subject.checksOf(Class).stages(keepingOrder(Class)));
+    const result = await harness.check(Class);
+    finding = { verdict: result.verdict, detail: headline(result.results.at(-1)!) };
+    return result;
+  },
 });
 export const paxosHarness = checking(listings.paxosHarness);
 export const durablePaxosHarness = checking(listings.durablePaxosHarness);

@@ -116,8 +116,8 @@ describe("paxoslab cluster run", () => {
       }
       export const protocol = ({ nodes }) => protocolOf(Lossy, nodes);`,
     );
-    const { code, out } = await run("lossy.js", "--for", "20s", "--nemesis", "none");
-    expect([code, out]).toEqual([5, expect.stringContaining(message)]);
+    const { code, err } = await run("lossy.js", "--for", "20s", "--nemesis", "none");
+    expect([code, err]).toEqual([5, expect.stringContaining(message)]);
   });
 
   it("runs a model file with servers and clients, and detects the loss of unpersisted writes", async () => {

@@ -107,7 +107,7 @@ export function assumptionsOfSteps<V extends ProtocolTypes>(
   return [
     ...muted(() => checkEventFilters(properties, tables, calls)),
     ...(time === undefined && hasReadClock && !readsClock
-      ? ["the protocol, which reads its clock, behaves the same at all times (checked on a sample only)"]
+      ? ["`step`, which reads `context.now`, behaves the same at all times (checked on a sample only)"]
       : []),
   ];
 }

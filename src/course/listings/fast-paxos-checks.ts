@@ -20,6 +20,7 @@ import {
   asks,
   asProperties,
   decides,
+  lateReports,
   loneAcceptor,
   narrated,
   oddVotes,
@@ -149,6 +150,12 @@ function collision(run: Cluster, order: readonly NodeId[], silent: number): stri
   return promises + 2 * votes > 2 * n ? quorums : `${quorums}, where c + 2q is not more than 2N`;
 }
 
+/** The model for a run that was played by hand, in which Desai sends what that run has used. */
+const replaying = (habits: Habits, Class: ProcessClass, { n, supplied }: Cluster): Model<V> => ({
+  ...withOutsiders(modelOf(habits, Class, n, ["pumps"], [{ value: "", reaches: [] }]), [n + 1], supplied),
+  properties: asProperties([agreement()]),
+});
+
 function splitQuorums(habits: Habits): ScriptedRun | string {
   for (const n of sizes) {
     // The value that wins a tie may be the one with the lowest acceptor, or the one with the highest.
@@ -161,15 +168,8 @@ function splitQuorums(habits: Habits): ScriptedRun | string {
     for (const play of plays) {
       const run = new Cluster(habits.Class, n, true);
       const name = play(run);
-      const model = (Class: ProcessClass): Model<V> => ({
-        ...withOutsiders(
-          modelOf(habits, Class, n, ["pumps"], [{ value: "", reaches: [] }]),
-          [n + 1],
-          run.supplied,
-        ),
-        properties: asProperties([agreement()]),
-      });
-      if (run.disagrees) return { name, script: run.script, modelOf: model };
+      if (run.disagrees)
+        return { name, script: run.script, modelOf: (Class) => replaying(habits, Class, run) };
     }
   }
   return quorumsIntersect;
@@ -236,8 +236,16 @@ export function fastPaxosChecks(Listed: ProcessClass): Checks {
         : [...asProperties([oneVoteInABallot(rules)]), ...proofOf(habits, rules)];
     },
     quorums: () => splitQuorums(habits),
-    ...(habits.missing.length === 0 && { steps: () => loneAcceptor(habits, small, { steps, more }) }),
+    steps: [
+      () => lateReports(habits, (Class, run) => replaying(habits, Class, run)),
+      () => loneAcceptor(habits, small, { steps, more }),
+    ],
     progress: () =>
-      stuckRun(Listed, small, undisturbedBallots(habits), stillDecides("three acceptors and the fast round")),
+      stuckRun(
+        Listed,
+        small,
+        undisturbedBallots(habits),
+        stillDecides(habits, "three acceptors and the fast round"),
+      ),
   };
 }

@@ -106,8 +106,8 @@ async function check(subject: Subject, Class: ProcessClass, adapt: Adapter): Pro
       }),
     ) ?? undefined;
   const findings: string[] = [];
-  const violationBy = async (trial: Trial | undefined): Promise<StagedResult<V> | undefined> => {
-    const found = trial && (await watched(trial));
+  const violationBy = async (trial: Trial): Promise<StagedResult<V> | undefined> => {
+    const found = await watched(trial);
     if (typeof found === "string") findings.push(found);
     if (typeof found !== "object") return undefined;
     const model = found.modelOf(adapt(Class));
@@ -125,11 +125,14 @@ async function check(subject: Subject, Class: ProcessClass, adapt: Adapter): Pro
       drawn({ script, modelOf: (one) => checks.stages(one)[stage]!.model }),
   };
   const searched = await verifyInStages(stages, options);
-  const violated = searched.verdict === "violated" ? searched : await violationBy(checks.steps);
-  if (violated !== undefined) return violated;
+  if (searched.verdict === "violated") return searched;
   if (checks.missing.length > 0) {
     const title = `No verdict on ${Class.name}: the check needs ${formatList(checks.missing)}. It could only compare the decisions.`;
     return stagedResult(stages, searched.results, options, { findings: [], doubt: { title } });
+  }
+  for (const trial of checks.steps) {
+    const broken = await violationBy(trial);
+    if (broken !== undefined) return broken;
   }
   const progress = await watched(checks.progress);
   if (typeof progress === "string")

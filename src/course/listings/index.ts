@@ -17,7 +17,7 @@ export const paxosHarness: Harness = /* @__PURE__ */ harnessFor({
 /** Checks and attacks the listing of lesson 03. */
 export const durablePaxosHarness: Harness = /* @__PURE__ */ harnessFor({
   checksOf: durablePaxosChecks,
-  notChecked: "lost or corrupted disks, and progress after a crash.",
+  notChecked: "lost or corrupted disks.",
   recorded: recorded["DurablePaxos"]!,
 });
 

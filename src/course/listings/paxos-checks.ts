@@ -6,6 +6,7 @@ import {
   nodes,
   protocolOf,
   sameData,
+  subsetsOfSize,
   type Effect,
   type NodeId,
   type Picture,
@@ -148,6 +149,41 @@ function splitQuorums(habits: Habits): ScriptedRun | string {
 }
 
 /**
+ * Lets three of five acceptors decide the drains after two others have voted for the pumps, and then gives a last ballot every
+ * quorum of reports. Three nodes cannot show a rule that counts the reports, or that takes the second highest.
+ */
+export function lateReports(
+  habits: Habits,
+  modelOf: (Class: ProcessClass, run: Cluster) => Model<V>,
+): ScriptedRun | string {
+  const [name, proposer] = [
+    "five acceptors, two of which report earlier votes for another value",
+    habits.proposerIn(5),
+  ];
+  for (const order of [nodes(5), nodes(5).toReversed()])
+    for (const losers of [[order.slice(0, 2)], [[order[0]!], [order[1]!]]])
+      for (const heard of subsetsOfSize(order, 3)) {
+        if (!heard.includes(order[2]!)) continue;
+        const [run, winners] = [new Cluster(habits.Class, 5, habits.hasMayor), order.slice(2)];
+        for (const [at, voters] of losers.entries()) {
+          if (habits.hasMayor && at === 0) for (const node of voters) run.voteFast(node, "pumps");
+          else run.prepare(proposer, "pumps", order.toReversed());
+          run.voteUnheard(proposer, voters);
+        }
+        for (const [value, acceptors] of [
+          ["drains", winners],
+          ["pumps", heard],
+        ] as const) {
+          const all = [...new Set([...acceptors, ...order])];
+          run.prepare(proposer, value, all);
+          run.accept(proposer, all);
+        }
+        if (run.disagrees) return { name, script: run.script, modelOf: (Class) => modelOf(Class, run) };
+      }
+  return `Tried ${name}: the next ballot adopts the chosen one.`;
+}
+
+/**
  * Gives one acceptor the requests of several ballots in every order, which reaches further than any search of a whole system.
  * @param others its model, in which it is node 2.
  */
@@ -225,8 +261,8 @@ export function undisturbedBallots(habits: Habits): readonly Attempt[] {
   });
 }
 
-export const stillDecides = (bounds: string): string =>
-  `${bounds}: from every state, an undisturbed ballot still decides`;
+export const stillDecides = ({ workingSets }: Habits, bounds: string): string =>
+  `${bounds}: from every state, an undisturbed ballot still decides${workingSets[0]!.length === 3 ? ", but only if no acceptor is down" : ""}`;
 
 /** What explains an attack, in the order in which a step that breaks several is blamed. */
 export const proofOf = (habits: Habits, rules: Rules): readonly Property<V>[] =>
@@ -250,11 +286,28 @@ function checksWith(habits: Habits, stages: Checks["stages"], proof: string, cra
     missing: habits.missing,
     proof: (model) => proofOf(habits, rulesOf(habits, (model.nodes as readonly string[]).length, proof)),
     quorums: () => splitQuorums(habits),
-    ...(habits.missing.length === 0 && {
-      steps: () => loneAcceptor(habits, small, { steps: acceptorSteps(rulesOf(habits, 3, proof)), crashes }),
-    }),
+    steps: [
+      () =>
+        lateReports(habits, (Class) => ({
+          ...modelOf(habits, Class, 5, rivals),
+          properties: asProperties([agreement()]),
+        })),
+      () =>
+        loneAcceptor(habits, small, {
+          steps: acceptorSteps(rulesOf(habits, 3, proof)),
+          crashes: 2 * crashes,
+        }),
+    ],
     progress: () =>
-      stuckRun(habits.Class, small, undisturbedBallots(habits), stillDecides("three nodes and two ballots")),
+      stuckRun(
+        habits.Class,
+        (Class) => ({ ...small(Class), crashes: { most: crashes, strikes: "between steps" } }),
+        undisturbedBallots(habits),
+        stillDecides(
+          habits,
+          crashes > 0 ? "three nodes, two ballots and a crash" : "three nodes and two ballots",
+        ),
+      ),
   };
 }
 
@@ -294,5 +347,5 @@ export function durablePaxosChecks(Listed: ProcessClass): Checks {
       runs: 500,
     },
   ];
-  return checksWith(habits, stages, "lesson 02's proof", 2);
+  return checksWith(habits, stages, "lesson 02's proof", 1);
 }

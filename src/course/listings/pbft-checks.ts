@@ -14,7 +14,7 @@ import {
   type Protocol,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
-import type { Stage } from "../../tools/verify/index.ts";
+import { playIn, type Stage } from "../../tools/verify/index.ts";
 import type { ProcessClass } from "./class-source.ts";
 import {
   certificatesAreReported,
@@ -38,8 +38,6 @@ const n = 4;
 interface Setting {
   readonly liar: NodeId;
   readonly views: readonly number[];
-  /** The view up to which a replica may time out. By default, it is the last of `views`. */
-  readonly lastView?: number;
   /** The requests that a primary may order in a view. */
   readonly valuesIn: (view: number) => readonly string[];
   /** The reports that the liar has heard before the start. */
@@ -141,8 +139,8 @@ function modelOf(
   setting: Setting,
   more: readonly Property<V>[] = [],
 ): Model<ProtocolTypes> {
-  const { liar, views, valuesIn, lastView = views.at(-1)! } = setting;
-  const protocol = withTimer(narrated(habits, Class, n), [liar], lastView);
+  const { liar, views, valuesIn } = setting;
+  const protocol = withTimer(narrated(habits, Class, n), [liar], views.at(-1)!);
   const onMessages = habits.changed.length > 0 ? [] : [oneCertificateInAView(liar), ...more];
   const model: Model<V> = {
     protocol: { ...withFaulty(protocol, { [liar]: saysAnything(habits, setting) }), name: protocol.name },
@@ -279,25 +277,46 @@ function splitQuorums(habits: Habits): ScriptedRun | string {
   return "Tried the quorums for 1 to 12 replicas: any two have a correct replica in common.";
 }
 
-/** The liar falls silent, and the next view has a correct primary. */
-const undisturbedView: Attempt = {
+/** Takes the correct replicas through two views, each of which stops after every phase in turn, and then into two more. */
+function interruptedViews(habits: Habits): ScriptedRun | string {
+  const [name, phases] = ["views that end after each of their phases", ["prePrepare", "prepare", "commit"]];
+  const model = (Class: ProcessClass): Model<ProtocolTypes> => ({
+    ...modelOf(habits, Class, { ...oneView, views: [0, 1, 2, 3], liar: 3 }, [certificatesAreReported(3)]),
+  });
+  const judged = model(habits.Class);
+  for (const lengths of [2, 3].flatMap((first) => [0, 1, 2, 3].map((second) => [first, second, 0]))) {
+    const run = new Replicas(habits, n);
+    run.request(0, request("drains"));
+    for (const [view, length] of lengths.entries()) {
+      for (const kind of phases.slice(0, length)) run.pass(kind, run.correct, run.correct);
+      nextView(run, run.correct, (view + 1) % 3, "pumps");
+    }
+    if (playIn(judged, run.script).violation !== null) return { name, script: run.script, modelOf: model };
+  }
+  return `Tried ${name}: a replica always reports its latest certificate.`;
+}
+
+/** The next view has a correct primary. The liar is silent, or its report takes the place of a slow replica's. */
+const undisturbedViews: readonly Attempt[] = [undefined, 3].map((slow) => ({
   live: [1, 2, 3],
   play(run) {
-    nextView(run, [1, 2, 3], 1, "roads");
+    for (const node of [1, 2, 3]) run.timer(node, "timeout");
+    if (slow !== undefined) run.supply(0, 1, { kind: "viewChange", view: 1, signer: 0, certificate: null });
+    run.deliver(({ from, to }) => to !== 0 && from !== slow);
+    run.request(1, request("pumps"));
     run.deliver(
       ({ to }) => to !== 0,
       () => run.decisions.length > 0,
     );
   },
-  failure:
-    "In the end the liar falls silent, and view 1 has a correct primary and runs undisturbed, but executes nothing.",
-};
+  failure: `In the end view 1 has a correct primary${slow === undefined ? " and a silent liar" : ", which hears from the liar before Dadar"}. It runs undisturbed, and executes nothing.`,
+}));
 
 export function pbftChecks(Listed: ProcessClass): Checks {
   const habits = new Habits(Listed);
   const { prepares, commits } = habits.quorums;
-  const lyingPrimary = (Class: ProcessClass, lastView: number): Model<ProtocolTypes> =>
-    modelOf(habits, Class, { ...oneView, liar: 0, lastView });
+  const lyingPrimary = (Class: ProcessClass, views: readonly number[]): Model<ProtocolTypes> =>
+    modelOf(habits, Class, { ...oneView, liar: 0, views });
   return {
     stages: (Class) => stagesOf(habits, Class),
     missing: habits.missing,
@@ -316,11 +335,14 @@ export function pbftChecks(Listed: ProcessClass): Checks {
       ] as unknown as readonly Property<ProtocolTypes>[];
     },
     quorums: () => splitQuorums(habits),
+    steps: [() => interruptedViews(habits)],
     progress() {
       const scope =
         "one view, whose primary lies: from every state, an undisturbed view still executes a request";
-      const found = stuckRun(Listed, (Class) => lyingPrimary(Class, 0), [undisturbedView], scope);
-      return typeof found === "string" ? found : { ...found, modelOf: (Class) => lyingPrimary(Class, 1) };
+      const found = stuckRun(Listed, (Class) => lyingPrimary(Class, [0]), undisturbedViews, scope);
+      return typeof found === "string"
+        ? found
+        : { ...found, modelOf: (Class) => lyingPrimary(Class, [0, 1]) };
     },
   };
 }

@@ -23,8 +23,8 @@ export interface Checks {
   readonly stages: (Class: ProcessClass) => readonly Stage<V>[];
   /** Tries to decide two values with each number of nodes. */
   readonly quorums: Trial;
-  /** Tries the steps of the proof that concern a single node, if the stages do not. */
-  readonly steps?: Trial;
+  /** Try the steps of the proof where the stages are too small to break them. They need the lesson's messages. */
+  readonly steps: readonly Trial[];
   /** Looks for a state from which an undisturbed ballot or view decides nothing. The name of such a run says so. */
   readonly progress: Trial;
   /** The steps of the proof, with which to explain an attack in this model. */

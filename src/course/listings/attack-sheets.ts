@@ -1,12 +1,14 @@
 /** The vote sheet after each step of a scripted run. */
 import type { Trace } from "../../engine/sim/index.ts";
-import { sameData, type SheetLens } from "../../protocols/core/index.ts";
-import type { StoredSheets } from "../../figures/index.ts";
+import { sameData, type SheetBallot, type SheetLens } from "../../protocols/core/index.ts";
+import { isRecord } from "../../text/index.ts";
+import { formatValue, isBallot, type StoredSheets } from "../../figures/index.ts";
 import {
   compareSheetBallots,
   historyOf,
   observersSheet,
   withBox,
+  withColumn,
   type Column,
   type Sheet,
 } from "../../figures/sheet/index.ts";
@@ -23,8 +25,14 @@ export function sheetsOf(
   lens: SheetLens<unknown>,
 ): StoredSheets {
   const ballots = historyOf({ names, events }, lens).heads.map(({ ballot }) => ballot);
+  const falseDecisions = falseDecisionsIn({ names, events }, lens, ballots);
   const sheetAfter = ({ from, to }: Span): Sheet => {
-    const sheet = observersSheet(historyOf({ names, events: events.slice(0, to) }, lens, ballots));
+    const sheet = falseDecisions
+      .filter(({ at }) => at < to)
+      .reduce(
+        (marked, { column, by, value }) => withColumn(marked, column, { falseDecision: { by, value } }),
+        observersSheet(historyOf({ names, events: events.slice(0, to) }, lens, ballots)),
+      );
     const own = events.slice(from, to);
     // A step happens in the box of the promise or vote that it sends or receives.
     const [place] = own.flatMap((event) =>
@@ -51,4 +59,32 @@ export function sheetsOf(
     .map(sheetAfter)
     .map((sheet) => ({ rows: sheet.rows, columns: sheet.columns.map(indexOf) }));
   return { columns, frames };
+}
+
+/** The decisions for which no quorum had voted when they were made. `at` is the position of the event. */
+function falseDecisionsIn(
+  { names, events }: Pick<Trace, "names" | "events">,
+  lens: SheetLens<unknown>,
+  ballots: readonly SheetBallot[],
+) {
+  return events.flatMap((event, at) => {
+    if (event.kind !== "decide" || ballots.length === 0) return [];
+    const { decision, node } = event;
+    const { ballot, value: decided } =
+      isRecord(decision) && "value" in decision ? decision : { ballot: undefined, value: decision };
+    const value = formatValue(decided, Infinity);
+    const history = historyOf({ names, events: events.slice(0, at) }, lens, ballots);
+    const { columns } = observersSheet(history);
+    const named =
+      typeof ballot === "number" || isBallot(ballot)
+        ? ballots.findIndex((other) => compareSheetBallots(other, ballot) === 0)
+        : -1;
+    // A bare value may have been chosen at any ballot. If it was not, the last message that its node heard is to blame.
+    const candidates = named === -1 ? columns : [columns[named]!];
+    if (candidates.some(({ verdict }) => verdict.kind === "chosen" && verdict.values.includes(value)))
+      return [];
+    const heard = history.received.findLast(({ to, column }) => to === node && column !== -1);
+    const column = named === -1 ? (heard?.column ?? ballots.length - 1) : named;
+    return { at, column, by: names[node]!, value };
+  });
 }

@@ -73,8 +73,8 @@ export function layOutSheet(
 
 /** If not all columns fit, the oldest without a vote are left out first. */
 function interestOf(columns: readonly Column[], index: number): number {
-  const { verdict, boxes } = columns[index]!;
+  const { verdict, boxes, falseDecision } = columns[index]!;
   const isBroken = [columns[index]!, ...boxes].some(({ fault, ring }) => fault ?? ring?.isWarning);
-  if (index === columns.length - 1 || verdict.kind === "chosen" || isBroken) return 2;
+  if (index === columns.length - 1 || verdict.kind === "chosen" || isBroken || falseDecision) return 2;
   return boxes.some(({ votes }) => votes.length > 0) ? 1 : 0;
 }

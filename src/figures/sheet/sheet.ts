@@ -33,6 +33,8 @@ export interface Column {
   readonly verdict: Verdict;
   /** The rule that the proposer has broken. */
   readonly fault?: BrokenRuleInColumn;
+  /** A node has decided this value, although no quorum had voted for it here. */
+  readonly falseDecision?: { readonly by: string; readonly value: string };
   /**
    * A column may be reserved for a ballot that has not begun. A crash is noted here if the proposer has no row, and in a
    * proposer's view its own ballot is still asking.

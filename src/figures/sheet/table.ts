@@ -16,7 +16,7 @@ import {
   type Frame,
 } from "./marks.ts";
 import type { Box, Column, Sheet } from "./sheet.ts";
-import { brokenRuleText, footOf, termsOf, titleOf } from "./words.ts";
+import { brokenRuleText, footOf, noQuorum, termsOf, titleOf } from "./words.ts";
 
 export interface Scene extends SheetLayout {
   readonly sheet: Sheet;
@@ -116,20 +116,35 @@ function drawFoot(column: Column, index: number, scene: Scene): string {
   const { main, detail, sign } = footOf(column, sheet);
   const write = writerIn(index, scene);
   const at: Point = { x: scene.x(index) + boxWidth / 2, y: heightOf(scene) - footHeight / 2 - 5 };
+  const decision = drawFalseDecision(column, index, scene);
   if (kind === "chosen") {
     const hue = scene.values.indexOf(values[0]!);
     const frame = { x: scene.x(index) - 4, y: 1, width: boxWidth + 8, height: heightOf(scene) - 3 };
     return (
       rect(`won ${hueClass(hue)}`, frame, 12) +
-      (isTight ? centred("", at, 16, sign) : stamp(main, hue, at, Math.min(14, boxWidth / 6.4)))
+      (decision ?? (isTight ? centred("", at, 16, sign) : stamp(main, hue, at, Math.min(14, boxWidth / 6.4))))
     );
   }
+  if (decision !== undefined) return decision;
   if (isTight) return centred("", at, 16, sign);
   const className = kind === "dead" || kind === "withheld" ? "soft" : "";
   return (
     write(className, at.y - (detail === "" ? 0 : 8), boxWidth < 100 ? 11 : 14, main) +
     write("soft", at.y + 9, 11, detail)
   );
+}
+
+/** It takes the place of the verdict, so that the sheet keeps its height. */
+function drawFalseDecision({ falseDecision }: Column, index: number, scene: Scene): string | undefined {
+  if (falseDecision === undefined) return undefined;
+  const { by, value } = falseDecision;
+  const { boxWidth, isTight, width } = scene;
+  const frame = { x: scene.x(index), y: heightOf(scene) - footHeight, width: boxWidth, height: 38 };
+  const write = writerIn(index, scene);
+  const contents = isTight
+    ? tokens("cast", [value], frame.x, frame.y + frame.height / 2, scene)
+    : write("", frame.y + 10, 11, by) + write("", frame.y + 22, 11, `decided ${value}`);
+  return contents + outlined("breach", frame, isTight ? "" : noQuorum, width);
 }
 
 function drawCell({ state, isNew }: Box, frame: Frame, { column, scene }: Place): string {

@@ -1,6 +1,6 @@
 /** The words on a sheet, and the sheet in sentences for readers who cannot see it. */
 import { groupedBy } from "../../protocols/core/index.ts";
-import { formatCount, formatList } from "../../text/index.ts";
+import { capitalise, formatCount, formatList } from "../../text/index.ts";
 import type { Box, BrokenRuleInBox, Column, BrokenRuleInColumn, Sheet } from "./sheet.ts";
 
 const terms = {
@@ -37,16 +37,24 @@ export function brokenRuleText(broken: BrokenRuleInBox | BrokenRuleInColumn, she
   return `${broken.hasRestarted ? "restarted " : ""}after ${broken.after === "vote" ? "voting in" : promising} ${label}`;
 }
 
+export const noQuorum = "without a quorum";
+
+const describeFalseDecision = (falseDecision: Column["falseDecision"]): readonly string[] =>
+  falseDecision === undefined
+    ? []
+    : [`${capitalise(falseDecision.by)} decided ${falseDecision.value} ${noQuorum}.`];
+
 /** For a sheet that has no room for words beside its red marks. */
 export const describeBrokenRules = (sheet: Sheet): string =>
   sheet.columns
-    .flatMap(({ label, fault, boxes }) => [
+    .flatMap(({ label, fault, boxes, falseDecision }) => [
       ...(fault === undefined ? [] : [`${label}: ${brokenRuleText(fault, sheet)}.`]),
       ...boxes.flatMap((box, row) =>
         box.fault === undefined
           ? []
           : `${sheet.rows[row]!.name} in ${label}: ${brokenRuleText(box.fault, sheet)}.`,
       ),
+      ...describeFalseDecision(falseDecision).map((sentence) => `${label}: ${sentence}`),
     ])
     .join(" ");
 
@@ -109,7 +117,10 @@ function describeColumn(column: Column, sheet: Sheet): string {
     ([words, rows]) => `${formatList(rows.map((row) => sheet.rows[row]!.name))}: ${words}`,
   );
   const verdict = describeFoot(column, sheet);
-  return `${describeHead(column, sheet)}. ${contents.join("; ")}.${verdict && ` Verdict: ${verdict}.`}`;
+  return [
+    `${describeHead(column, sheet)}. ${contents.join("; ")}.${verdict && ` Verdict: ${verdict}.`}`,
+    ...describeFalseDecision(column.falseDecision),
+  ].join(" ");
 }
 
 export function describeHead(column: Column, sheet: Sheet): string {

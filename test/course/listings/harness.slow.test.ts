@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import type { Playback } from "../../../src/figures/index.ts";
+import { sheetAt, type Playback } from "../../../src/figures/index.ts";
 import { ClassSource } from "../../../src/course/listings/class-source.ts";
 import { searchFor } from "../../../src/course/listings/harness.ts";
 import { durablePaxosHarness, paxosHarness } from "../../../src/course/listings/index.ts";
@@ -32,13 +32,19 @@ describe.each(listings)(
       expect(Object.keys(harness.subject.recorded)).toEqual(lettered.map(({ letter }) => letter));
       const { playback } = await harness.strike(source.Class, lettered[0]!.letter!);
       for (const { letter, method, text, attack } of playback.strikes!) {
-        const { turn, steps, methods } = attack.listing!;
+        const { turn, steps, methods, sheets } = attack.listing!;
         expect(attack.title).toMatch(new RegExp(`^Without line ${letter}: `));
         const { stage, script } = harness.subject.recorded[letter]!;
         const Struck = source.copy({ without: lettered.find((line) => line.letter === letter) });
         expect(playIn(checks.stages(Struck)[stage]!.model, script).violation, letter).not.toBeNull();
         expect(steps.length, letter).toBe(stepsOf(attack).length);
         expect(steps.length, letter).toBeLessThanOrEqual(25);
+        if (sheets !== undefined) {
+          const { columns } = sheetAt(sheets, steps.length);
+          const chosen = columns.flatMap(({ verdict }) => verdict.values);
+          const isHarmMarked = new Set(chosen).size > 1 || columns.some(({ falseDecision }) => falseDecision);
+          expect(isHarmMarked, letter).toBe(true);
+        }
         const struck = methods
           .find(({ name }) => name === method)!
           .lines.findIndex((line) => line.letter === letter);

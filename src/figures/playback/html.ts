@@ -93,6 +93,7 @@ function narrate(shown: Playback): Narration {
   if (situation?.seen !== undefined)
     return { ...narrate(situation.seen), title: goal ?? situation.seen.title, ending: situation.question };
   const steps = moves.map(({ text, loss }) => (loss === undefined ? text : `${text} ${loss}`));
-  const ending = situation?.question ?? situation?.ending?.text;
+  const outcome = [situation?.ending?.text, shown.listing?.proofStep].filter(Boolean).join(" ");
+  const ending = situation?.question ?? (outcome || undefined);
   return { title: goal ?? title, steps, ending, note, shown, moves };
 }

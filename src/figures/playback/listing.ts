@@ -10,6 +10,8 @@ export interface Listing {
   readonly struck?: string;
   /** The 1-based number of the first step that this line would have changed. */
   readonly turn?: number;
+  /** A sentence that says which step of the proof fails in this run, and why. */
+  readonly proofStep?: string;
   /** The vote sheet before the first step and after each one, if it takes the place of the stage. */
   readonly sheets?: StoredSheets;
 }

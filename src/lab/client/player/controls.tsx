@@ -107,10 +107,16 @@ export function Bar({
   // A game plays its run through its own buttons, and a reader who debugs goes step by step.
   const canPlay =
     !playback.isFog && !playback.debug && answers.length === 0 && last > 0 && !prefersReducedMotion();
-  const onPlay = (): void => (isPlaying ? go(step) : play(step === last ? 0 : step, last));
+  const isWaiting = step === playback.listing?.turn && step < last && !isPlaying;
+  // The reader has had time for the step at which the run waits.
+  const from = step === last ? 0 : isWaiting ? step + 1 : step;
+  const onPlay = (): void => (isPlaying ? go(step) : play(from, last));
   const words = step === last && here.question !== undefined ? "your turn" : undefined;
   return (
-    <StepBar {...{ step, last, go, words, isPlaying }} onPlay={canPlay ? onPlay : undefined}>
+    <StepBar
+      {...{ step, last, go, words, isPlaying, isWaiting }}
+      onPlay={canPlay || isWaiting ? onPlay : undefined}
+    >
       {children}
     </StepBar>
   );

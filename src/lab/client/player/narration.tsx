@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import { formatDuration } from "../../../protocols/core/index.ts";
 import { Coloured, Outcome, RefusalText } from "./panels.tsx";
 import type { Position } from "./position.ts";
@@ -21,7 +22,7 @@ type Told = Pick<
  * Describes the current step, or the outcome. While the run of a game plays, the outcome is already in the live region, so that a
  * screen reader announces it at once, but it stays invisible until the run has ended.
  */
-export function Narration(position: Told) {
+export function Narration({ children, ...position }: Told & { readonly children?: ComponentChildren }) {
   const { whole, playback, walk, moves, step, answers, reveal, isPlaying, isReplay } = position;
   const { values } = playback;
   const isAtEnd = step === moves.length || isReplay;
@@ -38,6 +39,7 @@ export function Narration(position: Told) {
         {isAtEnd && cause && <p class="cause">{cause}</p>}
         {rule && <p>{rule}</p>}
         {!(isAnswered && !playback.isFog) && <StepText {...position} />}
+        {children}
       </div>
       {isReplay && (
         <div class="meanwhile" aria-hidden="true">

@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { Move, Playback } from "../../../figures/index.ts";
 import { opensOnDiagram } from "../../../figures/stage/index.ts";
 import { useListeners } from "../ui/hooks.ts";
@@ -6,7 +6,7 @@ import { BrokenRuleSteps, BrokenRuleView } from "./broken-rule.tsx";
 import { BackToFirstRun, Bar, FullScreenButton, GameButtons, useKeyboard } from "./controls.tsx";
 import { Diagram } from "./diagram.tsx";
 import { Inspector, Jumps } from "./inspector.tsx";
-import { ListingView } from "./listing.tsx";
+import { AttackEnd, ListingView, StruckLine } from "./listing.tsx";
 import { Narration } from "./narration.tsx";
 import { Events, Question, SpotTheBug } from "./panels.tsx";
 import { usePosition, type GameMemory, type Position } from "./position.ts";
@@ -22,8 +22,8 @@ export interface PlayerProps {
   /** Unfolds the list of steps, because the page is about this run alone. */
   readonly isUnfolded?: boolean;
   readonly memory?: GameMemory | undefined;
-  /** The step from which the run plays at once. */
-  readonly playsFrom?: number | undefined;
+  /** The step at which the run opens, instead of the usual one. */
+  readonly opensAt?: number | undefined;
 }
 
 /**
@@ -31,13 +31,12 @@ export interface PlayerProps {
  * the local view of the learner's node.
  */
 export function Player(props: PlayerProps) {
-  const { playback: whole, onStep, isTold = false, isUnfolded = false, memory, playsFrom } = props;
-  const position = usePosition(whole, memory);
+  const { playback: whole, onStep, isTold = false, isUnfolded = false, memory, opensAt } = props;
+  const position = usePosition(whole, memory, opensAt);
   const { playback, moves, step } = position;
   const { text, onKeyDown, onClickCapture } = useKeyboard(position);
   const move = moves[step - 1] ?? null;
   useEffect(() => onStep?.(move, step), [move, step]);
-  useLayoutEffect(() => (playsFrom === undefined ? undefined : position.play(playsFrom, playsFrom)), []);
   const { debug, listing, breach: broken } = playback;
   const [wantsDiagram, setWantsDiagram] = useState<boolean | null>(null);
   // Paper cannot be stepped through, so it gets a whole run as a diagram.
@@ -73,7 +72,8 @@ export function Player(props: PlayerProps) {
       <div class="turn" ref={text} tabIndex={-1} hidden={!hasRun}>
         {broken && <BrokenRuleSteps {...position} broken={broken} />}
         {debug && <Jumps {...position} debug={debug} />}
-        <Narration {...position} />
+        {listing && <StruckLine {...listing} />}
+        <Narration {...position}>{step === moves.length && <AttackEnd {...playback} />}</Narration>
         <Prompt {...position} />
         <GameButtons {...position} />
         <BackToFirstRun {...position} />

@@ -27,7 +27,7 @@ export interface GameMemory {
 }
 
 /** Tracks the learner's position in the run and the choices that led there. */
-export function usePosition(whole: Playback, memory: GameMemory | undefined) {
+export function usePosition(whole: Playback, memory: GameMemory | undefined, opensAt?: number) {
   const [restored] = useState(() => choicesFrom(whole, memory?.answers ?? []));
   const [choices, setChoices] = useState(restored);
   const full = useMemo(() => walkThrough(whole, choices), [whole, choices]);
@@ -37,9 +37,9 @@ export function usePosition(whole: Playback, memory: GameMemory | undefined) {
   const isExplored = whole.mainSteps !== undefined;
   const answered = isExplored ? undefined : Math.max(-1, ...choices.keys());
   const { reveal } = full.end;
-  const start = playback.isFog || restored.size > 0 ? moves.length : openingStep(whole, full);
+  const start = opensAt ?? (playback.isFog || restored.size > 0 ? moves.length : openingStep(whole, full));
   const isGame = !isExplored && choices.size > 0;
-  const clock = useClock(start, moves.length, [reveal?.step, answered], isGame);
+  const clock = useClock(start, moves.length, [reveal?.step, answered], isGame, playback.listing?.turn);
   const here = playback.isFog ? full.end : situationAt(playback, walk, clock.step);
   /** The grade of each choice that the learner has tried. */
   const tried = useRef(new Map<Move, Grade>());
@@ -106,8 +106,15 @@ const holdMs = 650;
  *
  * @param holds - The indices of the steps after which the run rests briefly.
  * @param isReplay - Whether the run of a game is played, which shows no sentence for each step.
+ * @param stop - A step at which the run pauses until the reader goes on.
  */
-function useClock(start: number, length: number, holds: readonly (number | undefined)[], isReplay: boolean) {
+function useClock(
+  start: number,
+  length: number,
+  holds: readonly (number | undefined)[],
+  isReplay: boolean,
+  stop: number | undefined,
+) {
   const [{ time, isPlaying }, setClock] = useState({ time: start, isPlaying: false });
   useEffect(() => {
     if (!isPlaying) return undefined;
@@ -115,6 +122,7 @@ function useClock(start: number, length: number, holds: readonly (number | undef
     const rests = holds
       .flatMap((at) => (at !== undefined && at + 1 > time ? [at + 1] : []))
       .toSorted((a, b) => a - b);
+    const end = stop !== undefined && stop > time ? stop : length;
     const began = performance.now();
     let frame = requestAnimationFrame(function advance() {
       const elapsed = (performance.now() - began) / pace;
@@ -124,7 +132,7 @@ function useClock(start: number, length: number, holds: readonly (number | undef
       );
       // A frame that was already scheduled must not undo a pause or a jump.
       setClock((clock) =>
-        clock.isPlaying ? { time: Math.min(length, reached), isPlaying: reached < length } : clock,
+        clock.isPlaying ? { time: Math.min(end, reached), isPlaying: reached < end } : clock,
       );
       frame = requestAnimationFrame(advance);
     });

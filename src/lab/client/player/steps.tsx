@@ -13,10 +13,12 @@ interface StepBarProps extends StepsProps {
   /** Starts or pauses the run, if it can play by itself. */
   readonly onPlay?: (() => void) | undefined;
   readonly isPlaying?: boolean;
+  /** Whether the run has stopped to wait for the reader, whose eye is then drawn to the button that plays it. */
+  readonly isWaiting?: boolean;
   readonly children?: ComponentChildren;
 }
 
-export function StepBar({ step, last, go, words, onPlay, isPlaying, children }: StepBarProps) {
+export function StepBar({ step, last, go, words, onPlay, isPlaying, isWaiting, children }: StepBarProps) {
   return (
     <div class="bar step-bar">
       <button type="button" aria-label="Step back" aria-disabled={step === 0} onClick={() => go(step - 1)}>
@@ -41,8 +43,8 @@ export function StepBar({ step, last, go, words, onPlay, isPlaying, children }: 
       />
       <span>{words ?? `step ${step} of ${last}`}</span>
       {onPlay && (
-        <button type="button" class="play" onClick={onPlay}>
-          {isPlaying ? "Pause" : step === last ? "Replay" : "Play"}
+        <button type="button" class={isWaiting ? "play waiting" : "play"} onClick={onPlay}>
+          {isPlaying ? "Pause" : isWaiting ? <b>Continue</b> : step === last ? "Replay" : "Play"}
         </button>
       )}
       {children}

@@ -5,7 +5,7 @@ import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { explore } from "../../../../src/engine/check/index.ts";
-import { playbackHtml } from "../../../../src/figures/playback/html.ts";
+import { playbackHtml, playbackText } from "../../../../src/figures/playback/html.ts";
 import { player } from "../../../../src/figures/player/index.ts";
 import { committeeRun, propose, separate, steadyNetwork } from "../../../../src/course/scenarios/index.ts";
 import { yourVote } from "../../../../src/api/deprecated/scenarios/voting/repaired-vote.ts";
@@ -57,6 +57,22 @@ describe("the player in a browser", needs(whyNoBrowser), () => {
     await page.getByText("here the protocol’s answer is").waitFor();
     await page.getByRole("button", { name: "Choose again" }).press("Enter");
     await page.getByRole("button", { name: "Do nothing ○ tried" }).waitFor();
+  });
+
+  test("an attack names the step of the proof that fails at its end, and in its still and plain versions", async () => {
+    const proofStep = "Step 2 of the proof fails: Kurla voted at 1:0 after it had promised 1:1.";
+    const { playback: attack } = player(run, { title: "Two values are chosen." });
+    const explained = {
+      ...attack,
+      isCounterexample: true as const,
+      listing: { methods: [], steps: [], proofStep },
+    };
+    const page = await open(playbackHtml(explained));
+    await page.locator(".told").getByText(proofStep).waitFor();
+    await page.getByRole("button", { name: "Step back" }).click();
+    await page.getByText(proofStep).waitFor({ state: "detached" });
+    await (await open(playbackHtml(explained), false)).getByText(proofStep).waitFor();
+    expect(playbackText(explained).split("\n").at(-1)).toContain(proofStep);
   });
 
   test("until the learner has answered, the page shows and reads aloud only what their node has seen", async () => {

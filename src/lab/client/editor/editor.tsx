@@ -237,4 +237,5 @@ export function typeErrors(language: Language, { onlyWhenWritten = false } = {})
 }
 
 // Re-exported so that all editor code is in this one lazily loaded chunk.
+export { lineLetters } from "./line-letters.ts";
 export { ReadOnlyCode } from "./read-only-code.tsx";

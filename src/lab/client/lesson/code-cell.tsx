@@ -13,6 +13,7 @@ import { CellActions, RunButton, type CodeCellProps, type CellProps } from "./ce
 import { MissingNameHelp } from "./missing-name.tsx";
 import { Knobs } from "./knobs.tsx";
 import { RunAndCheck } from "./run-and-check.tsx";
+import { requestStrike, strikingCell, useStrikeRequest } from "./strike-request.ts";
 import { Button } from "../ui/controls.tsx";
 import type { RefObject, VNode } from "preact";
 import { useCallback, useEffect, useMemo, useRef, useState, useLayoutEffect } from "preact/hooks";
@@ -32,6 +33,7 @@ interface Props extends CodeCellProps {
 /** A code cell: its editor, its execution status and its outputs. */
 export function CodeCell({ cell, model, position, instead, hidesOutputs }: Props) {
   const run = cell.run.value;
+  useStrikeRequest(cell);
   return (
     <section
       class="code-cell"
@@ -221,10 +223,13 @@ function StaticCode({ cell, container }: StaticCodeProps) {
 }
 
 function WritableCode({ cell, model, position }: CodeCellProps) {
-  const { Editor, typeErrors } = editors.value!;
+  const { Editor, lineLetters, typeErrors } = editors.value!;
   const [language, more] = useMemo(() => {
     const ofCell = model.language(cell);
-    return [ofCell, typeErrors(ofCell, { onlyWhenWritten: true })];
+    const letters = strikingCell(model, cell)
+      ? lineLetters((letter) => requestStrike(model, cell, letter))
+      : [];
+    return [ofCell, [typeErrors(ofCell, { onlyWhenWritten: true }), letters]];
   }, [cell, model]);
   return (
     <Editor

@@ -3,6 +3,7 @@ import { dependenciesOf } from "../model/staleness.ts";
 import { mimeText } from "../outputs/parse.ts";
 import { Button } from "../ui/controls.tsx";
 import { keepFocus, type CellProps } from "./cell-actions.tsx";
+import { requestStrike, strikingCell } from "./strike-request.ts";
 
 /** Stays in view while any part of a listing is. It runs the listing with its check, and shows the verdict's first line. */
 export function RunAndCheck({ cell, model }: CellProps<CodeCellModel>) {
@@ -23,6 +24,9 @@ export function RunAndCheck({ cell, model }: CellProps<CodeCellModel>) {
       <Button class="strong" onMouseDown={keepFocus} onClick={act}>
         {isRunning ? "Stop checking" : "Run and check"}
       </Button>
+      {strikingCell(model, cell) && (
+        <Button onClick={() => requestStrike(model, cell, null)}>Strike a line</Button>
+      )}
       <span role="status">
         {failed ? firstLine(failed) : isCurrent && <a href={`#cell:${check.id}`}>{firstLine(check)}</a>}
       </span>

@@ -30,6 +30,21 @@ export function stepForward(host: HTMLElement): void {
   turn?.dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowRight", bubbles: true }));
 }
 
+/**
+ * Strikes the line with this letter, as its button would. Without a letter, it focuses the button of the line that is struck.
+ *
+ * @returns whether the player has such a button.
+ */
+export function strikeLine(host: HTMLElement, letter: string | null): boolean {
+  const which = letter === null ? '[aria-pressed="true"]' : `[value="${CSS.escape(letter)}"]`;
+  const button = host.shadowRoot?.querySelector<HTMLElement>(`.letters ${which}`);
+  if (!button) return false;
+  host.scrollIntoView();
+  if (letter === null) button.focus();
+  else button.click();
+  return true;
+}
+
 const shown = new WeakMap<HTMLElement, Playback>();
 
 /** Replaces the static list of steps with a live player in every output that does not have one yet. */

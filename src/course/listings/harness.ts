@@ -1,6 +1,12 @@
 /** Checks a lesson's listing, and attacks it without each of its lettered lines. */
 import { muted, type Model } from "../../engine/check/index.ts";
-import { keepingOrder, TwinError, type ProtocolTypes, type Script } from "../../protocols/core/index.ts";
+import {
+  keepingOrder,
+  protocolOf,
+  TwinError,
+  type ProtocolTypes,
+  type Script,
+} from "../../protocols/core/index.ts";
 import { formatList } from "../../text/index.ts";
 import {
   withDisplay,
@@ -48,22 +54,33 @@ const stepSeconds = 2;
 const watched = async <T>(work: () => T): Promise<T> =>
   withWatchdog(stepSeconds, async (watch) => watch(() => muted(work), 10));
 
-/** An edit may depend on the order in which a collection was filled. The check then keeps that order, instead of refusing the edit. */
-async function withOrderIfNeeded<T>(work: (adapt: Adapter) => Promise<T>): Promise<T> {
-  try {
-    return await work((Class) => Class);
-  } catch (error) {
-    const { cause } = error as Error;
-    if (!(cause instanceof TwinError) || cause.sortedPlace === null) throw error;
-    return work(keepingOrder);
+/**
+ * An edit may depend on the order in which a collection was filled. The check then keeps that order, instead of refusing the edit.
+ * It tries one field at a time first, because each order multiplies the states.
+ */
+async function withOrderIfNeeded<T>(Class: ProcessClass, work: (adapt: Adapter) => Promise<T>): Promise<T> {
+  const initial = await watched(() => protocolOf(Class, 3).initial(0));
+  const fields = Object.keys(initial).filter((field) => Array.isArray(Reflect.get(initial, field)));
+  const adapters: readonly Adapter[] = [
+    (one) => one,
+    ...fields.map((field) => (one: ProcessClass) => keepingOrder(one, field)),
+  ];
+  for (const adapt of adapters) {
+    try {
+      return await work(adapt);
+    } catch (error) {
+      const { cause } = error as Error;
+      if (!(cause instanceof TwinError) || cause.sortedPlace === null) throw error;
+    }
   }
+  return work(keepingOrder);
 }
 
 type Adapter = (Class: ProcessClass) => ProcessClass;
 
 export const harnessFor = (subject: Subject): Harness => ({
   subject,
-  check: async (Class) => withOrderIfNeeded(async (adapt) => check(subject, Class, adapt)),
+  check: async (Class) => withOrderIfNeeded(Class, async (adapt) => check(subject, Class, adapt)),
   async strike(Class, letter) {
     const source = new ClassSource(Class);
     const lines = letteredLines(source, letter);
@@ -74,7 +91,7 @@ export const harnessFor = (subject: Subject): Harness => ({
         letter: line.letter!,
         method,
         text: line.text,
-        attack: await withOrderIfNeeded(async (adapt) =>
+        attack: await withOrderIfNeeded(Class, async (adapt) =>
           attackOn(
             { ...checks, stages: (one) => checks.stages(adapt(one)) },
             subject.recorded[line.letter!],

@@ -29,6 +29,7 @@ import { pbftProtocol, type ListedPbft, type Report } from "./pbft-protocol.ts";
 import { quorumAttacks } from "./pbft-quorums.ts";
 import { Habits, nextView, Replicas, request, viewOf } from "./pbft-runs.ts";
 import { stuckRun, type Attempt } from "./progress.ts";
+import { withOutsiders } from "./rehearsal.ts";
 import { sizes, wardNames, type Checks, type ScriptedRun } from "./subject.ts";
 
 type V = ListedPbft;
@@ -297,26 +298,26 @@ function interruptedViews(habits: Habits): ScriptedRun | string {
 }
 
 /** The next view has a correct primary. The liar is silent, or its report takes the place of a slow replica's. */
-const undisturbedViews: readonly Attempt[] = [undefined, 3].map((slow) => ({
-  live: [1, 2, 3],
+const undisturbedViews: readonly Attempt[] = [undefined, 2].map((slow) => ({
+  live: [0, 1, 2],
   play(run) {
-    for (const node of [1, 2, 3]) run.timer(node, "timeout");
-    if (slow !== undefined) run.supply(0, 1, { kind: "viewChange", view: 1, signer: 0, certificate: null });
-    run.deliver(({ from, to }) => to !== 0 && from !== slow);
+    for (const node of [0, 1, 2]) run.timer(node, "timeout");
+    if (slow !== undefined) run.supply(3, 1, { kind: "viewChange", view: 1, signer: 3, certificate: null });
+    run.deliver(({ from, to }) => to !== 3 && from !== slow);
     run.request(1, request("pumps"));
     run.deliver(
-      ({ to }) => to !== 0,
+      ({ to }) => to !== 3,
       () => run.decisions.length > 0,
     );
   },
-  failure: `In the end view 1 has a correct primary${slow === undefined ? " and a silent liar" : ", which hears from the liar before Dadar"}. It runs undisturbed, and executes nothing.`,
+  failure: `In the end view 1 has a correct primary${slow === undefined ? " and a silent liar" : ", which hears from the liar before Andheri"}. It runs undisturbed, and executes nothing.`,
 }));
 
 export function pbftChecks(Listed: ProcessClass): Checks {
   const habits = new Habits(Listed);
   const { prepares, commits } = habits.quorums;
-  const lyingPrimary = (Class: ProcessClass, views: readonly number[]): Model<ProtocolTypes> =>
-    modelOf(habits, Class, { ...oneView, liar: 0, views });
+  const lyingBackup = (Class: ProcessClass, views: readonly number[]): Model<ProtocolTypes> =>
+    modelOf(habits, Class, { ...twoViews, liar: 3, views });
   return {
     stages: (Class) => stagesOf(habits, Class),
     missing: habits.missing,
@@ -338,11 +339,14 @@ export function pbftChecks(Listed: ProcessClass): Checks {
     steps: [() => interruptedViews(habits)],
     progress() {
       const scope =
-        "one view, whose primary lies: from every state, an undisturbed view still executes a request";
-      const found = stuckRun(Listed, (Class) => lyingPrimary(Class, [0]), undisturbedViews, scope);
-      return typeof found === "string"
-        ? found
-        : { ...found, modelOf: (Class) => lyingPrimary(Class, [0, 1]) };
+        "one view with a silent liar: from every state, an undisturbed view still executes a request";
+      const found = stuckRun(
+        Listed,
+        (Class) => withOutsiders(lyingBackup(Class, [0]), [3], []),
+        undisturbedViews,
+        scope,
+      );
+      return typeof found === "string" ? found : { ...found, modelOf: (Class) => lyingBackup(Class, [0, 1]) };
     },
   };
 }

@@ -17,7 +17,7 @@ import { isSparseArray } from "../sparse-array.ts";
 export type Fields = Record<string, unknown>;
 
 /** A search needs equal states to look alike, so it stores the entries of a collection sorted. */
-export type Order = "sorted" | "as inserted";
+export type Order = "sorted" | "as inserted" | { readonly sortedExcept: string };
 
 type Collection = "Set" | "Map";
 
@@ -41,7 +41,7 @@ export function dataOf(fields: Fields, initial: Fields, order: Order, before: Fi
     const type = collectionIn(value, first);
     if (type !== collectionIn(first, first)) notes.push([type ?? "data", name]);
     if (type === null ? sameData(value, old) : hasEntries(value as Set<unknown>, old)) continue;
-    const stored = isObject(value) ? flatCopy(value, type, order, name, notes) : copyOf(value);
+    const stored = isObject(value) ? flatCopy(value, type, orderOf(name, order), name, notes) : copyOf(value);
     if (sameData(stored, old)) continue;
     if (data === before) data = { ...before };
     data[name] = stored;
@@ -55,6 +55,9 @@ export function dataOf(fields: Fields, initial: Fields, order: Order, before: Fi
   }
   return notes.length === 0 && before[typesKey] === undefined ? data : withNotes(data, notes);
 }
+
+const orderOf = (name: string, order: Order): Order =>
+  typeof order === "string" ? order : order.sortedExcept === name ? "as inserted" : "sorted";
 
 function withNotes(data: Fields, notes: readonly Note[]): Fields {
   // An array has to be reached by its indices before it turns into a collection, so the longest paths come first.

@@ -12,11 +12,14 @@ export type ProcessClass = (new (around: never) => object) & { readonly durable?
 
 const keepsOrder = Symbol("keeps order");
 
-/** A subclass whose states keep collections in the order of insertion. It may depend on that order, but has more states to search. */
-export const keepingOrder = <Class extends ProcessClass>(Class: Class): Class =>
+/**
+ * A subclass whose states keep collections in the order of insertion. It may depend on that order, but has more states to search.
+ * @param field the only one that keeps its order. By default, all do.
+ */
+export const keepingOrder = <Class extends ProcessClass>(Class: Class, field?: string): Class =>
   Object.defineProperties(class extends (Class as ProcessClass) {}, {
     name: { value: Class.name },
-    [keepsOrder]: { value: true },
+    [keepsOrder]: { value: field === undefined ? "as inserted" : { sortedExcept: field } },
   }) as Class;
 
 /** A class, with the number of nodes that run it. */
@@ -34,7 +37,7 @@ export class Program {
     this.Class = Class;
     this.durable = (Class.durable ?? []) as readonly string[];
     this.size = size;
-    this.order = keepsOrder in Class ? "as inserted" : "sorted";
+    this.order = (Reflect.get(Class, keepsOrder) as Order | undefined) ?? "sorted";
     this.asyncMethods = prototypesOf(Class).flatMap((prototype) =>
       Object.entries(Object.getOwnPropertyDescriptors(prototype)).flatMap(([name, { value }]) =>
         Object.prototype.toString.call(value) === "[object AsyncFunction]" ? name : [],

@@ -31,6 +31,9 @@ test("the sheets show a ballot that promises have closed, and a proposer that mu
     answersSheet.text,
   ]);
   expect(promises).toMatch(/ballot 1 proposes drains.*Verdict: cannot win\./);
+  expect(promises).toContain("Bandra: promised, voted for drains; Kurla: promised, closed; Andheri: closed.");
+  expect(promises).toMatch(/^ballot 2.*Kurla and Andheri: promised/m);
+  expect(answers).toMatch(/^ballot 2.*Kurla: voted for pumps; Andheri: unknown/m);
   expect(answers).toMatch(
     /drains.*cannot win because of ballot 2.*may have won, with only pumps.*must propose pumps/s,
   );

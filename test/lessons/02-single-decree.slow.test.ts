@@ -28,12 +28,40 @@ test("the first sheet has three ballots with one vote each, as the question says
 test("each ring of the proof is on a box that shows its step", async () => {
   const [whole, told] = await read(({ proofSheets }) => proofSheets.map(({ text }) => text));
   expect(whole).toMatch(
-    /Dadar: promised, voted for drains \(1\. votes in b\); Colaba: closed \(2\. too late now\)\. Verdict: chosen/,
+    /^b proposes.*Dadar: promised, voted for drains \(1\. votes in b\).*Verdict: chosen/m,
   );
+  expect(whole).toMatch(/^b′ proposes.*Dadar: closed \(2\. too late to vote\)/m);
+  expect(whole).toMatch(/^c proposes.*Colaba: promised and reported b′/m);
   expect(whole).toContain("Dadar: promised and reported b (1. promises c)");
   expect(told).toMatch(
     /Dadar: voted for drains \(3\. b or higher\).*Colaba: voted for drains \(4\. highest report\).*must propose drains/s,
   );
+});
+
+test("the sheets of the fourth ballot show the pumps chosen at 2:0, and that Bandra has not heard from Andheri", async () => {
+  const [whole, told] = await read(({ scatteredEnd, scatteredView }) => [
+    scatteredEnd.text,
+    scatteredView.text,
+  ]);
+  expect(whole).toMatch(/^2:0 of Bandra.*Verdict: chosen pumps/m);
+  expect(told).toContain("Andheri is silent.");
+});
+
+test("the sheets of the cloudburst show two chosen ballots, three reports, and the rule that the exercise breaks", async () => {
+  const [whole, withRoles, told, ignoring] = await read(
+    ({ voteSheet, cloudburstRun, ownRolesRun, yourRun }) => [
+      voteSheet(cloudburstRun.trace).text,
+      voteSheet(ownRolesRun.trace).text,
+      voteSheet(cloudburstRun.trace, { seenBy: "1:1" }).text,
+      voteSheet(yourRun.trace).text,
+    ],
+  );
+  for (const sheet of [whole, withRoles]) {
+    expect(sheet).toMatch(/^1:0 .*Verdict: chosen drains\.\n1:1 .*Verdict: chosen drains/m);
+    expect(sheet).not.toContain("a rule is broken");
+  }
+  expect(told).toContain("Kurla, Andheri and Dadar: promised and reported 1:0. Verdict: must propose drains");
+  expect(ignoring).toContain("1:1 of Kurla proposes pumps (a rule is broken: ignored 1:0)");
 });
 
 test("the pumps are chosen although two of three acceptors had voted for the drains", async () => {

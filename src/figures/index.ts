@@ -136,3 +136,4 @@ export { neutralInk, styleIndices, lineStyle, translucent, seriesStyle } from ".
 export { chart, withNote, panels } from "./plotly/chart.ts";
 export { valuesIn } from "./playback/values.ts";
 export { fieldsOf, isNarratedStart, cardOf, type NodeSnapshot } from "./playback/cards.ts";
+export { colourIndex, hueAmong } from "./hues.ts";

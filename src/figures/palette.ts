@@ -30,6 +30,9 @@ export interface Theme {
   readonly fault: string;
   /** The highlight behind anything that has changed. */
   readonly news: string;
+  /** Two colours without a meaning of their own. */
+  readonly olive: string;
+  readonly violet: string;
 }
 
 export const lightTheme: Theme = {
@@ -45,6 +48,8 @@ export const lightTheme: Theme = {
   other: "#5b6470",
   fault: "#B3261E",
   news: okabeIto.orange,
+  olive: "#6F6A00",
+  violet: "#6B3FB5",
 };
 
 export const darkTheme: Theme = {
@@ -59,6 +64,8 @@ export const darkTheme: Theme = {
   other: "#a3adb8",
   fault: "#FF8A80",
   news: okabeIto.yellow,
+  olive: "#C2CC5A",
+  violet: "#B79CFF",
 };
 
 /** Text on a transparent chart; readable on light and dark pages. */

@@ -45,6 +45,8 @@ ${inHosts(darkHosts)}{${variables(darkTheme)}}
 .paxoslab-st .other{color:var(--other)}.paxoslab-st .fault{color:var(--fault)}
 .paxoslab-st .value0{color:var(--phase1);fill:var(--phase1)}.paxoslab-st .value1{color:var(--phase2);fill:var(--phase2)}
 .paxoslab-st .value2{color:var(--refusal);fill:var(--refusal)}.paxoslab-st .value3{color:var(--other);fill:var(--other)}
+.paxoslab-st .value4{color:var(--olive);fill:var(--olive)}.paxoslab-st .value5{color:var(--violet);fill:var(--violet)}
+.paxoslab-st .pinned .phase1{--phase1:var(--violet)}.paxoslab-st .pinned .phase2{--phase2:var(--olive)}
 .paxoslab-st .m .line{stroke:currentColor;stroke-width:var(--w,1.6px)}
 .paxoslab-st .m.answer .line{stroke-dasharray:6 3.5}
 .paxoslab-st .m.refusal .line{stroke-dasharray:1.5 3.5}
@@ -109,6 +111,7 @@ export const ladderStyle = oneLine(`
 export const treeStyle = oneLine(`
 .paxoslab-st .trunk{color:var(--muted)}.paxoslab-st .branch0{color:var(--phase1)}
 .paxoslab-st .branch1{color:var(--phase2)}.paxoslab-st .branch2{color:var(--decision)}
+.paxoslab-st .branch3{color:var(--refusal)}.paxoslab-st .branch4{color:var(--olive)}.paxoslab-st .branch5{color:var(--violet)}
 .paxoslab-st .block .link{stroke:currentColor;stroke-width:2}
 .paxoslab-st .block .box{fill:currentColor;fill-opacity:.13;stroke:currentColor;stroke-width:1.6}
 .paxoslab-st .block .box.open{fill-opacity:.03;stroke-dasharray:4 3}
@@ -163,6 +166,6 @@ export const logStyle = oneLine(`
 .paxoslab-st .b0{color:var(--phase1)}.paxoslab-st .b1{color:var(--phase2)}
 .paxoslab-st .b2{color:var(--decision)}.paxoslab-st .b3{color:var(--refusal)}
 .paxoslab-st .b4{color:#a0662f}.paxoslab-st .b5{color:var(--news)}
-.paxoslab-st .b6{color:#8c8c1a}.paxoslab-st .b7{color:#3f9fd8}
+.paxoslab-st .b6{color:#8c8c1a}.paxoslab-st .b7{color:#3f9fd8}.paxoslab-st .b8{color:var(--violet)}
 .paxoslab-st .key{color:var(--muted)}
 `);

@@ -1,3 +1,4 @@
+import { colourIndex, namesPinned, pinnedHue, spareHue } from "../hues.ts";
 import type { HotStuff } from "../../protocols/hotstuff/index.ts";
 import type { Run } from "../../engine/sim/index.ts";
 import type { TreeFigure } from "../figure.ts";
@@ -35,7 +36,7 @@ export function blockTree<S, C, R>(run: Run<HotStuff<S, C, R>>, options: BlockTr
 const [margin, boxHeight, gap, noteHeight] = [16, 44, 28, 18] as const;
 /** The minimum width in pixels, so that the title and the legend can use the full width of a phone. */
 const minWidth = 340;
-/** The number of branch colours in the style sheet. */
+/** The number of colours that branches take in turn. */
 const colours = 3;
 
 interface TreeLayout extends BlockSize {
@@ -98,7 +99,7 @@ function drawTree(blocks: readonly PlacedBlock[], title: string, alt: string, la
     const parent = blocks.find(({ digest }) => digest === block.parent);
     if (parent === undefined) return "";
     const d = layout.link(positionOf(parent), positionOf(block), tops[lineOf(parent) + 1]!);
-    return group(`block ${colourOf(block)}`, [element("path", { class: "link", d })]);
+    return group(`block ${colourOf(block, blocks)}`, [element("path", { class: "link", d })]);
   });
   const drawn = blocks.map((block) => drawBlock(block, blocks, positionOf(block), layout));
   const content = [heading.svg, ...links, ...drawn];
@@ -111,7 +112,14 @@ interface BlockSize {
   readonly noteWidth: number;
 }
 
-const colourOf = ({ row, isShared }: PlacedBlock): string => (isShared ? "trunk" : `branch${row % colours}`);
+/** A command with a pinned colour passes it on to the empty blocks that follow it in its row. */
+function colourOf({ row, view, isShared }: PlacedBlock, blocks: readonly PlacedBlock[]): string {
+  if (isShared) return "trunk";
+  if (!blocks.some(({ content }) => namesPinned(content))) return `branch${row % colours}`;
+  const latest = blocks.findLast((other) => other.row === row && other.view <= view && other.content !== "");
+  const hue = pinnedHue(latest?.content ?? "");
+  return `branch${colourIndex(hue === -1 ? spareHue(row) : hue)}`;
+}
 
 function drawBlock(
   block: PlacedBlock,
@@ -125,7 +133,7 @@ function drawBlock(
   const isGenesis = view === 0;
   const name = isGenesis ? "genesis" : `block ${view}`;
   const inside = isGenesis ? "" : content === "" ? "empty" : content;
-  return group(`m block ${colourOf(block)}`, [
+  return group(`m block ${colourOf(block, blocks)}`, [
     tip(describeBlock(block, blocks)),
     element("rect", {
       class: isCertified || isGenesis ? "box" : "box open",

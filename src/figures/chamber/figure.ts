@@ -1,3 +1,4 @@
+import { hueAmong } from "../hues.ts";
 import { formatCount } from "../../text/index.ts";
 import type { SheetFigure } from "../figure.ts";
 import { displayable } from "../mime.ts";
@@ -54,7 +55,9 @@ export function chamberFigure(
   function draw(width: number): string {
     const legend = groups.map(({ value }, index) => ({
       sample: group("sheet", [
-        value === null ? vacantSeat({ x: 22, y: 0 }, 5.5) : shape(values.indexOf(value), { x: 22, y: 0 }, 6),
+        value === null
+          ? vacantSeat({ x: 22, y: 0 }, 5.5)
+          : shape(hueAmong(values, value), { x: 22, y: 0 }, 6),
       ]),
       words: fitText(counts[index]!, 12, width - 70),
     }));

@@ -1,4 +1,5 @@
 /** A council chamber, in which each seat has the colour and the shape of a value. */
+import { hueAmong } from "../hues.ts";
 import { majoritySize } from "../../protocols/core/index.ts";
 import { centred, hueClass, shape, stamp } from "../sheet/marks.ts";
 import { element, fitText, group, line, round, tip, type Point } from "../space-time/svg.ts";
@@ -51,7 +52,7 @@ export function drawSeats(chamber: Chamber) {
     const isAlone = value !== null && votes.indexOf(value) === votes.lastIndexOf(value);
     return group("seat", [
       tips === undefined ? "" : tip(tips[seat]!),
-      value === null ? vacantSeat(at, size - 1) : shape(values.indexOf(value), at, size),
+      value === null ? vacantSeat(at, size - 1) : shape(hueAmong(values, value), at, size),
       isAlone ? element("circle", { class: "lone", cx: at.x, cy: at.y, r: 1.6 * size }) : "",
     ]);
   });

@@ -1,11 +1,29 @@
+import { namesPinned } from "../hues.ts";
 import { formatDuration, sameBallot, type Ballot } from "../../protocols/core/index.ts";
 import { element, fitText, round, text, textWidth, tip } from "../space-time/svg.ts";
 import type { LogEntry, LogTerms } from "./options.ts";
-import { conflictsIn, slotsOf, type LogCell, type LogDrawing, type LogPanel, type LogRow } from "./view.ts";
+import {
+  cellsIn,
+  conflictsIn,
+  slotsOf,
+  type LogCell,
+  type LogDrawing,
+  type LogPanel,
+  type LogRow,
+} from "./view.ts";
 
 export const cellHeight = 31;
-/** The number of ballot colours in the style sheet. */
-export const colours = 8;
+/** The ballot colours of the style sheet, and those of them that resemble neither pinned colour. */
+const colours = { all: [0, 1, 2, 3, 4, 5, 6, 7], spare: [2, 3, 6, 8] };
+
+/** Returns the class that colours the nth ballot of a drawing. */
+export function ballotColours<Command>(drawing: LogDrawing<Command>): (nth: number) => string {
+  const hasPinned = cellsIn(drawing).some(
+    (cell) => "entry" in cell && namesPinned(contentOf(cell.entry, drawing.words)),
+  );
+  const usable = hasPinned ? colours.spare : colours.all;
+  return (nth) => `b${usable[nth % usable.length] ?? -1}`;
+}
 
 /** The bounds of a cell, in pixels. */
 export interface Box {
@@ -18,9 +36,11 @@ export interface Box {
 /** Returns functions that draw a panel's cells at given positions, for use by both the wide and the narrow layout. */
 export function cellRenderer<Command>(
   panel: LogPanel<Command>,
-  { words, speech: terms }: LogDrawing<Command>,
+  drawing: LogDrawing<Command>,
   ballots: readonly Ballot[],
 ) {
+  const { words, speech: terms } = drawing;
+  const colourOf = ballotColours(drawing);
   const conflicts = conflictsIn(panel);
   return {
     numberAt: (slot: number, x: number, y: number): string => {
@@ -32,7 +52,7 @@ export function cellRenderer<Command>(
       const isConflict = conflicts.has(slot) && logCell.kind === "applied";
       const tooltip = `${name}, ${terms.place} ${slot + terms.first}: ${formatCell(logCell, words, terms)}`;
       const content = "entry" in logCell ? [contentOf(logCell.entry, words)] : [];
-      return drawCell(logCell, place, { isConflict, ballots, content, tooltip, speech: terms });
+      return drawCell(logCell, place, { isConflict, ballots, colourOf, content, tooltip, speech: terms });
     },
     /** Draws the entry chosen in a slot, whether or not any node has learned it. */
     chosenAt: (slot: number, place: Box): string => {
@@ -43,7 +63,7 @@ export function cellRenderer<Command>(
       );
       const tooltip = `chosen in ${terms.place} ${slot + terms.first}: ${content.join(" and also ") || "nothing yet"}`;
       const isConflict = conflicts.has(slot);
-      return drawCell(cell, place, { isConflict, ballots, content, tooltip, speech: terms });
+      return drawCell(cell, place, { isConflict, ballots, colourOf, content, tooltip, speech: terms });
     },
   };
 }
@@ -51,6 +71,7 @@ export function cellRenderer<Command>(
 interface CellOptions {
   readonly isConflict: boolean;
   readonly ballots: readonly Ballot[];
+  readonly colourOf: (nth: number) => string;
   /** The labels of the cell's entries. There are several only if agreement is violated in this slot. */
   readonly content: readonly string[];
   readonly tooltip: string;
@@ -66,7 +87,7 @@ function drawCell<Command>(cell: LogCell<Command>, place: Box, options: CellOpti
   }
   const { ballot } = cell.entry;
   const coloured = options.speech.colouredAs?.(ballot) ?? ballot;
-  const colour = `b${options.ballots.findIndex((other) => sameBallot(other, coloured)) % colours}`;
+  const colour = options.colourOf(options.ballots.findIndex((other) => sameBallot(other, coloured)));
   const [first = "", ...others] = options.content;
   const below =
     others.length > 0

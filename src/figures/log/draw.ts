@@ -10,7 +10,7 @@ import {
 import { narrowWidth } from "../space-time/layout.ts";
 import { element, fitText, group, text, textWidth, tip, wrapText } from "../space-time/svg.ts";
 import { logStyle } from "../styles.ts";
-import { cellHeight, cellRenderer, colours, contentOf, hatch, isNoOp, type Box } from "./cells.ts";
+import { ballotColours, cellHeight, cellRenderer, contentOf, hatch, isNoOp, type Box } from "./cells.ts";
 import {
   ballotsIn,
   cellsIn,
@@ -193,6 +193,7 @@ const nameOf = <Command>({ name, isUp }: LogRow<Command>): string => (isUp ? nam
 function legendOf<Command>(drawing: LogDrawing<Command>, ballots: readonly Ballot[]): readonly LegendEntry[] {
   const { names, panels, speech: terms } = drawing;
   const cells = cellsIn(drawing);
+  const colourOf = ballotColours(drawing);
   const bounds: Box = { x: 2, y: -7, width: 28, height: 14 };
   const box = (className: string, more = ""): string =>
     element("g", { class: `cell ${className}` }, element("rect", { class: "box", ...bounds, rx: 3 }) + more);
@@ -208,7 +209,7 @@ function legendOf<Command>(drawing: LogDrawing<Command>, ballots: readonly Ballo
   return [
     ...entries.flatMap(([isPresent, sample, words]) => (isPresent ? { sample, words } : [])),
     ...ballots.map((ballot, index) => ({
-      sample: box(`applied b${index % colours}`),
+      sample: box(`applied ${colourOf(index)}`),
       words: terms.attempt(ballot, names[ballot.node] ?? "?"),
     })),
   ];

@@ -1,3 +1,4 @@
+import { hueAmong } from "../hues.ts";
 import type { LegendEntry } from "../space-time/canvas.ts";
 import { fitText, group } from "../space-time/svg.ts";
 import { around, arrow, bar, centred, hatching, rect, shape } from "./marks.ts";
@@ -19,7 +20,12 @@ export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = fals
   const { promise: word } = termsOf(sheet);
   const entries: readonly (readonly [boolean, string, string])[] = [
     ...values.map(
-      (value, hue) => [isTight && drawn.has(value), shape(hue, middle, 6), fitText(value, 12, 200)] as const,
+      (value) =>
+        [
+          isTight && drawn.has(value),
+          shape(hueAmong(values, value), middle, 6),
+          fitText(value, 12, 200),
+        ] as const,
     ),
     [boxes.some(({ waiting }) => waiting), pill("sent"), "waiting message"],
     [isLive && votes.length > 0, pill("cast"), "vote"],

@@ -1,4 +1,5 @@
 /** The marks from which a sheet is drawn. Values differ in shape and word as well as in colour. */
+import { colourIndex, shapeIndex } from "../hues.ts";
 import { element, fitText, group, round, text, textWidth, type Point } from "../space-time/svg.ts";
 
 export interface Frame extends Point {
@@ -32,16 +33,17 @@ const shapes = [
   "M0-1.25 1.25 0 0 1.25-1.25 0Z",
   "M-.9-.9H.9V.9H-.9Z",
   "M0-1.15 1.15.95H-1.15Z",
+  "M0-1.1 1-.2V.9H-1V-.2Z",
+  "M0 1.15 1.15-.95H-1.15Z",
 ];
 
-/** @param hue the value's position among those of the run. */
-export const hueClass = (hue: number): string => `hue${hue % shapes.length}`;
+export const hueClass = (hue: number): string => `hue${colourIndex(hue)}`;
 
 export const shape = (hue: number, { x, y }: Point, radius: number): string =>
   element("path", {
     class: `shape ${hueClass(hue)}`,
     transform: `translate(${round(x)} ${round(y)}) scale(${radius})`,
-    d: shapes[hue % shapes.length],
+    d: shapes[shapeIndex(hue)],
   });
 
 /**
@@ -141,6 +143,7 @@ export function outlined(
 export const sheetStyle = `
 .hue0{color:var(--phase1)}.hue1{color:var(--phase2)}
 .hue2{color:var(--decision)}.hue3{color:var(--refusal)}.plain{color:var(--ink)}
+.hue4{color:var(--olive)}.hue5{color:var(--violet)}
 text{font-weight:600}.mid{text-anchor:middle}
 .soft{fill:var(--muted);font-weight:400}.bad{fill:var(--fault);font-weight:400}
 .shape,.lozenge,.offer text,.sent text,.stamp text{fill:color-mix(in srgb,currentColor 82%,var(--ink))}

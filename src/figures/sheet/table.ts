@@ -1,4 +1,5 @@
 /** Draws the rows and columns of a sheet. It knows no protocol and no scene. */
+import { hueAmong } from "../hues.ts";
 import { fitText, group, text, textWidth, type Point } from "../space-time/svg.ts";
 import { footHeight, type SheetLayout } from "./layout.ts";
 import {
@@ -72,7 +73,7 @@ const tokens = (
     .map((value, index) => {
       const room = scene.boxWidth / values.length;
       const at = { x: x + room * (index + 0.5), y };
-      return token(kind, value, scene.values.indexOf(value), at, scene.isTight ? 0 : room - 6);
+      return token(kind, value, hueAmong(scene.values, value), at, scene.isTight ? 0 : room - 6);
     })
     .join("");
 
@@ -118,7 +119,7 @@ function drawFoot(column: Column, index: number, scene: Scene): string {
   const at: Point = { x: scene.x(index) + boxWidth / 2, y: heightOf(scene) - footHeight / 2 - 5 };
   const decision = drawFalseDecision(column, index, scene);
   if (kind === "chosen") {
-    const hue = scene.values.indexOf(values[0]!);
+    const hue = hueAmong(scene.values, values[0]!);
     const frame = { x: scene.x(index) - 4, y: 1, width: boxWidth + 8, height: heightOf(scene) - 3 };
     return (
       rect(`won ${hueClass(hue)}`, frame, 12) +
@@ -165,7 +166,7 @@ function drawPromise({ promise }: Box, { x, y, height }: Frame, { row, column, s
   const drop = passed.some((votes) => votes.length > 0) ? Math.min(18, height / 2 - 1) : 0;
   return (
     arrow(
-      hueClass(scene.values.indexOf(own![0])),
+      hueClass(hueAmong(scene.values, own![0])),
       { x: scene.x(reports) + scene.boxWidth / 2, y: at.y },
       at.x - 8,
       drop,

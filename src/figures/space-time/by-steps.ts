@@ -1,5 +1,5 @@
 /** The player's space-time diagram, whose horizontal axis counts steps instead of time. It is styled by player.css. */
-import type { Letter, Move, Playback } from "../playback/data.ts";
+import type { Move, Playback } from "../playback/data.ts";
 import { drawLabels } from "./step-labels.ts";
 import {
   type Arrow,
@@ -18,7 +18,7 @@ import { drawCross, drawHead, element, group, line, round, text, tip } from "./s
  */
 export function drawSteps(run: SteppedRun, width: number) {
   const { playback, moves, isAsking, step, answered = -1, isPlaying = false } = run;
-  const { lanes, letters: messages, you, isFog = false } = playback;
+  const { lanes, you, isFog = false } = playback;
   const layout = layOutSteps(run, width);
   const { x, y, right, bottom, stride, now, first, end } = layout;
   const column = (at: number, width: number) => ({ x: x(at) - stride / 2, y: 4, width, height: bottom - 8 });
@@ -43,11 +43,11 @@ export function drawSteps(run: SteppedRun, width: number) {
     ...lanes.map((_, lane) => drawLane(run, lane, layout)),
     ...shown.map((_, index) => place(first + index)),
     drawMilestones(moves.slice(0, step), layout),
-    ...arrows.map((arrow) => drawMessage(arrow, messages[arrow.letter]!, layout, isPlaying)),
+    ...arrows.map((arrow) => drawMessage(arrow, playback, layout, isPlaying)),
     isFog || answered > 0 ? drawFog(playback, isFog ? right : x(answered) - stride / 2, layout) : "",
     ...shown.map((move, index) => (first + index <= last ? drawMark(move, first + index, layout) : "")),
     ...shown.map((move, index) =>
-      first + index <= last ? drawLoop(move, first + index, messages, layout) : "",
+      first + index <= last ? drawLoop(move, first + index, playback, layout) : "",
     ),
     ...drawLabels(run, arrows, layout),
     isFog ? turn(now) : "",
@@ -118,11 +118,12 @@ function drawMilestones(past: readonly Move[], { x, y, stride, lanesEnd }: StepL
 }
 
 function drawMessage(
-  { from, to, sent, arrives, isLost }: Arrow,
-  message: Letter,
+  { from, to, sent, arrives, isLost, letter }: Arrow,
+  { letters, values }: Playback,
   { x, y, now }: StepLayout,
   isPlaying: boolean,
 ): string {
+  const message = letters[letter]!;
   const end = arrives ?? sent + 1.2;
   const lanes = Math.max(1, Math.abs(to - from));
   // A message in flight is drawn as far as it has travelled, and a lost one stops about halfway.
@@ -139,7 +140,7 @@ function drawMessage(
   const past = isLost || (arrives !== null && arrives <= now) ? "before" : "under-way";
   const when = sent > now ? "later" : isMoving || sent === now || arrives === now ? "current" : past;
   const head = isLost && (arrives ?? sent) <= now ? drawCross(x2, y2, 5) : drawHead(x1, y1, x2, y2);
-  return group(`message ${when} ${colourOf(message)}`, [
+  return group(`message ${when} ${colourOf(message, values)}`, [
     tip(message.text),
     line("line", x1, y1, x2, y2),
     isMoving ? element("circle", { class: "head", cx: x2, cy: y2, r: 4.5 }) : head,
@@ -150,20 +151,23 @@ function drawMessage(
 function drawLoop(
   { lane, hears, isDuplicate }: Move,
   at: number,
-  messages: readonly Letter[],
+  { letters, values }: Playback,
   { x, y, now }: StepLayout,
 ): string {
   if (lane === null || hears === undefined || (hears.from !== lane && !isDuplicate)) return "";
-  const message = messages[hears.letter]!;
+  const message = letters[hears.letter]!;
   const loop = element("path", {
     class: "line",
     d: `M${round(x(at) - 12)} ${round(y(lane))}c-3 18 15 18 12 0`,
   });
-  return group(`message ${at > now ? "later" : at === now ? "current" : "before"} ${colourOf(message)}`, [
-    tip(message.text),
-    hears.from === lane ? loop + drawHead(x(at), y(lane) + 9, x(at), y(lane), 7) : "",
-    isDuplicate ? text("label", x(at) + 4, y(lane) + 16, "×2") : "",
-  ]);
+  return group(
+    `message ${at > now ? "later" : at === now ? "current" : "before"} ${colourOf(message, values)}`,
+    [
+      tip(message.text),
+      hears.from === lane ? loop + drawHead(x(at), y(lane) + 9, x(at), y(lane), 7) : "",
+      isDuplicate ? text("label", x(at) + 4, y(lane) + 16, "×2") : "",
+    ],
+  );
 }
 
 /** Adjusts the drawn fraction of an arrow so that it does not end on a third node's lane and seem addressed to it. */

@@ -18,7 +18,14 @@ import { visiblePartitions, drawLines, timesOf } from "./lines.ts";
 import { drawSymbol, markClass, type MarkKind } from "./marks.ts";
 import { clip, columnWidthOf, drawNote, layOutColumns, layOutRows, type Flow } from "./layout.ts";
 import { drawCross, drawHead, element, fitText, group, line, text } from "./svg.ts";
-import { colouredValue, colourOf, type Colouring, type SpaceTimeOptions, type View } from "./view.ts";
+import {
+  colouredValue,
+  colourOf,
+  type Colouring,
+  type SpaceTimeOptions,
+  type View,
+  withPhaseColours,
+} from "./view.ts";
 
 /** Draws the detailed diagram, with a lane for every node and an arrow for every message. */
 export function drawFull(view: View, options: SpaceTimeOptions, alt: string, flow: Flow): string {
@@ -29,7 +36,13 @@ export function drawFull(view: View, options: SpaceTimeOptions, alt: string, flo
   const body = (flow === "right" ? drawRows : drawColumns)(view, options, heading.bottom);
   const caption = drawCaption([outcomeOf(view.trace), options.caption], body.bottom, width);
   const height = caption.bottom + (flow === "right" ? 8 : 10);
-  return drawPage({ title, alt, width, height, content: [heading.svg, body.svg, caption.svg] });
+  return drawPage({
+    title,
+    alt,
+    width,
+    height,
+    content: withPhaseColours(view, [heading.svg, body.svg, caption.svg]),
+  });
 }
 
 function drawRows(view: View, options: SpaceTimeOptions, above: number): Drawn {

@@ -24,7 +24,7 @@ import { drawMarks } from "./lines.ts";
 import type { Mark } from "./marks.ts";
 import { clip, columnWidthOf, drawNote, layOutColumns, type Flow, type DiagramLayout } from "./layout.ts";
 import { fitText, group, text, textWidth } from "./svg.ts";
-import { scaleOf, type SpaceTimeOptions, type View } from "./view.ts";
+import { scaleOf, type SpaceTimeOptions, type View, withPhaseColours } from "./view.ts";
 
 type GroupOf = (node: number) => string;
 type ProgressByGroup = ReturnType<typeof progressOf>;
@@ -96,12 +96,12 @@ export function drawGrouped(
     alt,
     width: view.width,
     height: caption.bottom + 8,
-    content: [
+    content: withPhaseColours(view, [
       heading.svg,
       ...around.map(({ svg }) => svg),
       clip(layout, lines, [...rows.map(({ svg }) => svg), labels]),
       caption.svg,
-    ],
+    ]),
   });
 }
 

@@ -1,5 +1,4 @@
 /** The words in the player's diagram. */
-import type { Letter } from "../playback/data.ts";
 import { type Arrow, colourOf, type SteppedRun, type StepLayout } from "./step-layout.ts";
 import { element, fitText, group, LabelPlacer, line, text, textWidth } from "./svg.ts";
 
@@ -21,7 +20,7 @@ export function drawLabels(run: SteppedRun, arrows: readonly Arrow[], layout: St
   const isQuiet = isPlaying || (layout.isRevealed && step === moves.length);
   return [
     ...drawCaptions(run, layout, placer),
-    ...(isQuiet ? [] : drawCurrentLabels(arrows, playback.letters, layout, placer)),
+    ...(isQuiet ? [] : drawCurrentLabels(arrows, playback, layout, placer)),
     ...drawMarkLabels(run, layout, placer),
   ];
 }
@@ -107,7 +106,7 @@ function drawMarkLabels(
 /** Labels the messages sent or received in the current step. A broadcast gets one label, beside its shortest arrow. */
 function drawCurrentLabels(
   arrows: readonly Arrow[],
-  messages: readonly Letter[],
+  { letters: messages, values }: SteppedRun["playback"],
   { x, y, right, now }: StepLayout,
   placer: LabelPlacer,
 ): readonly string[] {
@@ -133,6 +132,12 @@ function drawCurrentLabels(
     const places = heights.map((height) => ({ x: start, y: y(isArriving ? to : from) + height }));
     const place = placer.place(words, labelSize, places) ?? places[0]!;
     const anchor = { "text-anchor": endsThere ? "end" : "start" };
-    return text(`label ${colourOf(messages[message]!)}`, endsThere ? at : start, place.y, words, anchor);
+    return text(
+      `label ${colourOf(messages[message]!, values)}`,
+      endsThere ? at : start,
+      place.y,
+      words,
+      anchor,
+    );
   });
 }

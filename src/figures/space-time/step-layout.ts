@@ -1,4 +1,5 @@
 /** Where the steps and messages of a playback go in the player's diagram. */
+import { colourIndex, hueAmong } from "../hues.ts";
 import type { Letter, Move, Playback, Reveal } from "../playback/data.ts";
 
 /** The known part of a run, and the reader's position in it. */
@@ -70,9 +71,9 @@ function windowAround(step: number, length: number, room: number): readonly [fir
   return [first, Math.min(length, first + size)];
 }
 
-/** The CSS class that colours a message. There are six value colours, after which they repeat. */
-export const colourOf = ({ value, isRefusal }: Letter): string =>
-  isRefusal ? "refusal" : value === undefined ? "" : `value-${value % 6}`;
+/** The CSS class that colours a message. */
+export const colourOf = ({ value, isRefusal }: Letter, values: Playback["values"]): string =>
+  isRefusal ? "refusal" : value === undefined ? "" : `value-${colourIndex(hueAmong(values, values[value]))}`;
 
 /** A message in the drawing. Steps are counted from 0. */
 export interface Arrow {

@@ -1,3 +1,4 @@
+import { colourIndex, hueAmong, namesPinned, pinnedHue } from "../hues.ts";
 import {
   formatDuration,
   milliseconds,
@@ -17,6 +18,7 @@ import {
 } from "../words.ts";
 import { isRecord } from "../../text/index.ts";
 import { marksOf, type Mark } from "./marks.ts";
+import { group } from "./svg.ts";
 import { compressedScale, linearScale, type Extent, type TimeRange, type TimeScale } from "./time-scale.ts";
 
 /** Selects the nodes, period and messages that {@link spaceTime} draws, and how they are laid out and labelled. */
@@ -65,7 +67,7 @@ export interface SpaceTimeOptions {
   /**
    * Whether messages are coloured by their phase or by the value that they carry (for a promise, the value that it
    * reports). The default is `phase`, unless the messages that belong to no phase, such as proposals, carry more than one
-   * distinct value.
+   * distinct value. By default, a message that carries `"drains"` or `"pumps"` always has the colour of that value.
    */
   readonly colourBy?: "phase" | "value";
   /**
@@ -95,6 +97,8 @@ export interface View {
   /** The values that have a colour of their own. */
   readonly values: readonly string[];
   readonly colourBy: "phase" | "value";
+  /** Whether the diagram shows a value with a pinned colour, so that the phases need other colours than usual. */
+  readonly hasPinned: boolean;
   readonly words: Words;
   readonly width: number;
   readonly typicalLatency: Duration;
@@ -130,16 +134,23 @@ export function viewOf(trace: Trace, options: SpaceTimeOptions): View {
   const marks = marksOf(trace, words, options.persists ?? false).filter(
     ({ node, at }) => shown.has(node) && at >= range.from && at <= range.to,
   );
+  const title = options.title ?? `${trace.protocol}, seed ${trace.seed}: messages and events over time`;
+  const values = valuesOf(flights);
+  const notes = [...marks.map(({ label }) => label), ...(options.milestones ?? []).map((one) => one.words)];
+  // A band of a grouped diagram stands for many messages, and has no value.
+  const mayShowValues = options.colourBy === undefined && options.groupBy === undefined;
+  const keepsPinned = mayShowValues && values.some((value) => pinnedHue(value) !== -1);
   return {
     trace,
-    title: options.title ?? `${trace.protocol}, seed ${trace.seed}: messages and events over time`,
+    title,
     range,
     nodes,
     flights,
     marks,
     roles,
-    values: colourBy === "value" ? valuesOf(flights) : [],
+    values: colourBy === "value" || keepsPinned ? values : [],
     colourBy,
+    hasPinned: [title, ...values, ...notes].some(namesPinned),
     words,
     width: options.width ?? 780,
     typicalLatency: medianLatency(flights),
@@ -187,11 +198,15 @@ export type Colouring = Pick<View, "roles" | "values" | "colourBy">;
 /** The class that colours a message. */
 export function colourOf({ kind, message }: Flight, { roles, values, colourBy }: Colouring): string {
   const { phase } = roleOf(kind, roles);
-  const isByValue = phase === "other" || (colourBy === "value" && phase !== "refusal");
-  const value = isByValue ? values.indexOf(colouredValue(message) ?? "") : -1;
-  if (value !== -1) return `value${value % 4}`;
-  return isByValue ? "other" : phase;
+  if (phase === "refusal") return phase;
+  const hue = hueAmong(values, colouredValue(message));
+  if (hue !== -1) return `value${colourIndex(hue)}`;
+  return colourBy === "value" ? "other" : phase;
 }
+
+/** Moves the phases of a diagram off the pinned colours, if a value needs those. */
+export const withPhaseColours = ({ hasPinned }: View, content: readonly string[]): readonly string[] =>
+  hasPinned ? [group("pinned", content)] : content;
 
 function overlaps(flight: Flight, { from, to }: TimeRange): boolean {
   const endsAt = flight.end.kind === "under way" ? Infinity : flight.end.at;

@@ -2,7 +2,7 @@
 import type { DrawnFact, NodePicture } from "../playback/data.ts";
 import { group, wrapText } from "../space-time/svg.ts";
 import type { Legend, Row } from "./frame.ts";
-import { bareName, describeGlyph, drawGlyph } from "./glyphs.ts";
+import { bareName, describeGlyph, drawGlyph, hueOf } from "./glyphs.ts";
 import { describeReport, drawReport } from "./report-card.ts";
 import {
   box,
@@ -36,10 +36,10 @@ function drawFact([label, glyph]: DrawnFact, isLine: boolean, maxWidth: number, 
   const labelWidth = textWidth(label, 11.5);
   if (isLine) {
     const lines = wrapText(describeGlyph(glyph), 12, maxWidth - labelWidth - 10);
-    const hue = legend.values.findIndex((value) => lines[0]!.startsWith(value));
+    const shown = legend.values.find((value) => lines[0]!.startsWith(value));
     const drawn = lines.map((line, index) =>
       fitted(
-        hue === -1 ? "" : `tinted hue${hue % 6}`,
+        shown === undefined ? "" : `tinted ${hueOf(shown, legend)}`,
         labelWidth + 8,
         12 + index * lineHeight,
         line,

@@ -1,4 +1,5 @@
 /** The four glyphs, drawn and spoken. Every colour is repeated by a shape, a word or a digit. */
+import { colourIndex, hueAmong, shapeIndex, spareHue } from "../hues.ts";
 import type { Glyph, LogBox, Voter } from "../../protocols/core/index.ts";
 import { element, group } from "../space-time/svg.ts";
 import { abbreviateList, shortened } from "../words.ts";
@@ -19,11 +20,9 @@ const outlines = [
   "M0 1 .9 .2V-.8H-.9V.2z",
 ];
 
-const indexOf = (value: string | undefined, { values }: Legend): number =>
-  values.indexOf(value!) % outlines.length;
-
 /** The class that sets `--hue` to a value's colour, or to grey. */
-export const hueOf = (value: string | undefined, legend: Legend): string => `hue${indexOf(value, legend)}`;
+export const hueOf = (value: string | undefined, legend: Legend): string =>
+  `hue${colourIndex(hueAmong(legend.values, value))}`;
 
 function symbol(
   value: string | undefined,
@@ -32,7 +31,7 @@ function symbol(
   legend: Legend,
   className = "solid",
 ): string {
-  const d = outlines[Math.max(0, indexOf(value, legend))];
+  const d = outlines[shapeIndex(Math.max(0, hueAmong(legend.values, value)))];
   return moved(x, height / 2, element("path", { class: `${className} ${hueOf(value, legend)}`, d }), radius);
 }
 
@@ -146,7 +145,7 @@ export function logBox(entry: LogBox | null, legend: Legend, isBrief: boolean): 
 /** Terms have the colours that the figures of logs give them, unless the first two belong to competing values. */
 function hueOfTerm(term: string, { values }: Legend): string {
   const index = Math.max(0, (Number.parseInt(term) || 1) - 1);
-  return `hue${values.length === 0 ? index % 6 : 2 + (index % 4)}`;
+  return `hue${colourIndex(values.length === 0 ? index : spareHue(index))}`;
 }
 
 /** The same glyph in words. */

@@ -1,4 +1,4 @@
-import { okabeIto } from "../palette.ts";
+import { lightTheme, okabeIto } from "../palette.ts";
 import type { Move, Playback } from "../playback/data.ts";
 import { drawSteps } from "../space-time/by-steps.ts";
 import { element, round, textWidth } from "../space-time/svg.ts";
@@ -17,7 +17,7 @@ export function drawStillRun(playback: Playback, moves: readonly Move[]): string
   ]);
 }
 
-const { blue, orange, bluishGreen, reddishPurple, skyBlue, vermillion } = okabeIto;
+const { blue, orange, bluishGreen, reddishPurple, skyBlue } = okabeIto;
 
 const valueColours = [blue, orange, bluishGreen, reddishPurple, skyBlue, "#8c8c1a"]
   .map((colour, index) => `.value-${index}{color:${colour}}`)
@@ -28,5 +28,5 @@ const style = `
 svg{color:#59636e}rect,path{fill:none}path{stroke:currentColor;stroke-width:1.5}circle,.head,.label{fill:currentColor}
 .lane{stroke:#c4cad1}.you{font-weight:700}.ground{fill:#c4cad1;opacity:.25}
 .label{paint-order:stroke;stroke:#fff;stroke-width:4px}.turn{fill:none;stroke:currentColor;stroke-width:2}
-.milestone{color:${bluishGreen};stroke-dasharray:4 3}.refusal,.cross,.too-late{color:${vermillion}}
+.milestone{color:${bluishGreen};stroke-dasharray:4 3}.refusal,.cross,.too-late{color:${lightTheme.fault}}
 ${valueColours}`;

@@ -124,6 +124,7 @@ export const playerLook = ((): string => {
   const patterns = [
     "lab/client/player/*.{ts,tsx,css}",
     "lab/client/stage/stage.{tsx,css}",
+    "figures/hues.ts",
     "figures/stage/*.ts",
     "figures/space-time/{by-steps,svg}.ts",
   ];

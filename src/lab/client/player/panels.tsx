@@ -1,6 +1,6 @@
 /** The panels around the player's stage: the learner's choices and the outcome. */
 import { useState } from "preact/hooks";
-import type { Ending, Move, Playback } from "../../../figures/index.ts";
+import { colourIndex, hueAmong, type Ending, type Move, type Playback } from "../../../figures/index.ts";
 import { formatCount } from "../../../text/index.ts";
 import type { Grade } from "./walk.ts";
 
@@ -114,14 +114,13 @@ export const RefusalText = ({ kind, reason }: NonNullable<Move["refusal"]>) => (
 
 /** Renders a string with each of the run's values in its colour, except for numbers, which could as well be rounds or ids. */
 export function Coloured({ text, values }: { readonly text: string; readonly values: readonly string[] }) {
-  const index = values.findIndex((value) => !/^\d*$/.test(value) && text.includes(value));
-  if (index === -1) return <>{text}</>;
-  const value = values[index]!;
+  const value = values.find((one) => !/^\d*$/.test(one) && text.includes(one));
+  if (value === undefined) return <>{text}</>;
   const at = text.indexOf(value);
   return (
     <>
       <Coloured text={text.slice(0, at)} values={values} />
-      <b class={`value-${index % 6}`}>{value}</b>
+      <b class={`value-${colourIndex(hueAmong(values, value))}`}>{value}</b>
       <Coloured text={text.slice(at + value.length)} values={values} />
     </>
   );

@@ -41,7 +41,6 @@ export {
   type Served,
   type Setup,
   shrinkStorm,
-  simulate,
   type StepTaken,
   type Storm,
   type StormEvent,
@@ -60,6 +59,7 @@ export {
   whoSent,
   type WorkModel,
 } from "../engine/sim/index.ts";
+export { simulate } from "../tools/verify/index.ts";
 export {
   type Action,
   at,

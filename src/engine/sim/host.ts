@@ -44,6 +44,8 @@ export class Host<V extends ProtocolTypes> {
   decisionsAtLastRequest: number | null = null;
   /** The context of the latest step. */
   context: Context;
+  /** The input of a step that has not returned. */
+  runningInput: Input<V> | null = null;
   /** Total time spent on finished steps. */
   busyTime: Duration = 0;
 
@@ -123,6 +125,13 @@ export class Host<V extends ProtocolTypes> {
 
   /** Computes the transition for this input without applying it. */
   step(input: Input<V>, now: Time): Transition<V> {
+    this.runningInput = input;
+    const transition = this.#transition(input, now);
+    this.runningInput = null;
+    return transition;
+  }
+
+  #transition(input: Input<V>, now: Time): Transition<V> {
     const [self, shown] = [this.node, this.clock ?? Math.floor(now * this.#clockRate)];
     if (this.#draw !== undefined) {
       this.chosen = nothing;

@@ -32,7 +32,8 @@ export {
   type Violation,
 } from "./run.ts";
 export type { Setup } from "./setup.ts";
-export { simulate } from "./simulate.ts";
+export { simulate, simulateInParts } from "./simulate.ts";
+export type { Driver } from "./simulation.ts";
 export {
   type Storm,
   type StormEvent,
@@ -77,3 +78,4 @@ export { costs, type Costs, type WorkModel } from "./work.ts";
 export { type Changed, whatIf, type Change } from "./what-if.ts";
 export { isolated, type NodeCode } from "./isolation.ts";
 export { UnrepeatableRunError } from "./swarm.ts";
+export { canRepeat } from "./setup.ts";

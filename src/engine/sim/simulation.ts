@@ -4,6 +4,7 @@ import {
   sameData,
   type Duration,
   type Effect,
+  type Input,
   type NodeId,
   type Random,
   type Time,
@@ -37,6 +38,17 @@ import { Partitions, Transport } from "./transport.ts";
 import { InputProcessor } from "./work.ts";
 
 /**
+ * Calls `advance` until it returns true, which means that the run has ended. Pauses do not affect the run. `runningStep` is for
+ * a driver that has had to terminate `advance`.
+ */
+export type Driver = (
+  advance: (shouldPause?: () => boolean) => boolean,
+  runningStep: () =>
+    | { readonly node: NodeId; readonly state: unknown; readonly input: Input<ProtocolTypes> }
+    | undefined,
+) => void;
+
+/**
  * A discrete-event simulation: the environment that draws latencies, losses and timeouts from the seed.
  *
  * Invariant: events are processed in order of time, with ties broken by scheduling order, and all randomness comes from
@@ -57,6 +69,8 @@ export class Simulation<V extends ProtocolTypes> implements Environment<V> {
   readonly #processor: InputProcessor<V>;
   readonly #guard: ProgressGuard<V>;
   #order = 0;
+  #hasStarted = false;
+  #ended: Ending | null = null;
 
   constructor(setup: Setup<V>, queue: Queue<Pending<V>>) {
     const random = createRandom(setup.seed);
@@ -98,17 +112,32 @@ export class Simulation<V extends ProtocolTypes> implements Environment<V> {
     this.#guard = new ProgressGuard(this.#progress());
   }
 
-  run(): Run<V> {
-    this.#scheduleNext();
-    for (const host of this.#cluster.hosts) {
-      if (this.#cluster.broken === null) this.#cluster.start(host);
-    }
-    const ended = this.#loop();
+  run(drive: Driver = (advance) => void advance()): Run<V> {
+    drive(
+      (shouldPause) => this.#advance(shouldPause),
+      () => {
+        const host = this.#cluster.hosts.find(({ runningInput }) => runningInput !== null);
+        return host && { node: host.node, state: host.state, input: host.runningInput! };
+      },
+    );
+    const ended = this.#ended!;
     const { protocol, seed, observer } = this.#setup;
     const explanation = this.#guard.explain(ended);
     const heading = { protocol: protocol.name, seed, names: this.#names, ended, explanation };
     // An observer has already seen the whole run, so with one, do not cut the report back to the point where progress stopped.
     return report(this.#cluster, heading, (observer ? null : this.#guard.snapshot) ?? undefined);
+  }
+
+  #advance(shouldPause?: () => boolean): boolean {
+    if (!this.#hasStarted) {
+      this.#hasStarted = true;
+      this.#scheduleNext();
+      for (const host of this.#cluster.hosts) {
+        if (this.#cluster.broken === null) this.#cluster.start(host);
+      }
+    }
+    this.#ended = this.#loop(shouldPause);
+    return this.#ended !== null;
   }
 
   /** What the guard needs to tell whether more can be decided. */
@@ -137,10 +166,12 @@ export class Simulation<V extends ProtocolTypes> implements Environment<V> {
     };
   }
 
-  #loop(): Ending {
+  /** @returns null after a pause. */
+  #loop(shouldPause?: () => boolean): Ending | null {
     const { untilTime = Infinity, untilSteps = defaultStepLimit, untilIdle = Infinity } = this.#setup;
     const cluster = this.#cluster;
     for (;;) {
+      if (shouldPause?.() === true) return null;
       if (cluster.broken !== null) return "violation";
       if (cluster.steps >= untilSteps) return "step limit";
       if (cluster.steps - cluster.lastProgressStep >= untilIdle && this.#scheduleReader.isOver)

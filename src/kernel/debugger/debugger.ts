@@ -6,7 +6,7 @@ import { scriptName } from "../worker/stack.ts";
 import { DebugRequestError } from "./dap.ts";
 import { Inspector, type FromInspector } from "./inspector.ts";
 import { pathOfCell, Scripts } from "./scripts.ts";
-import { DebugSession } from "./session.ts";
+import { debuggingFlag, DebugSession } from "./session.ts";
 import { Variables } from "./variables.ts";
 
 /**
@@ -95,6 +95,8 @@ export class Debugger {
   }
 
   #close(): void {
+    if (this.attached)
+      this.inspector.notify("Runtime.evaluate", { expression: `delete ${debuggingFlag}`, silent: true });
     this.inspector.close();
     this.#forgetThread();
     this.attached = undefined;

@@ -26,6 +26,9 @@ interface Stop extends StopReason {
   readonly frames: readonly Frame[];
 }
 
+/** A global that exists while a debugger is attached, so that a cell's time limits need not count a pause as a hang. */
+export const debuggingFlag = `globalThis[Symbol.for("paxoslab.debugging")]`;
+
 /** The parts of the debugger that a session uses. */
 interface Debuggee {
   readonly inspector: Inspector;
@@ -72,6 +75,7 @@ export class DebugSession {
   async start(): Promise<void> {
     this.#inspector.open();
     await this.#inspector.post("Debugger.enable");
+    await this.#inspector.post("Runtime.evaluate", { expression: `${debuggingFlag} = true`, silent: true });
     await this.#inspector.post("Debugger.setAsyncCallStackDepth", { maxDepth: asyncDepth });
     await this.#inspector.post("Debugger.setBlackboxPatterns", {
       patterns: skippedScripts(this.#isJustMyCode),

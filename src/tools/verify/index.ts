@@ -132,3 +132,4 @@ export { verdictHtml } from "./display.ts";
 export { TimeLimitError, withTimeLimit } from "./time-limit.ts";
 export { withModelTimeLimit, withWatchdog } from "./step-watchdog.ts";
 export { actorOf } from "./moves.ts";
+export { simulate } from "./watched-simulation.ts";

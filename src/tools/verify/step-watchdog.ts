@@ -51,7 +51,7 @@ export async function withWatchdog<T>(stepSeconds: number, check: (watch: Watch)
   }
 }
 
-function endlessCallText({ step }: RunningCall, limit: string): string {
+export function endlessCallText({ step }: Pick<RunningCall, "step">, limit: string): string {
   if (step === undefined) return neverEnds("`initial`, or a property or predicate of the model,", limit);
   const state = truncate(formatValue(step.state), 2_000);
   return `${failedStep(step.node, step.input)}: ${neverEnds("`step`", limit)}\nIts state was ${state}.`;

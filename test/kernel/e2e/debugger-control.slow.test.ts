@@ -213,3 +213,11 @@ it("invalid debug requests are rejected with a message", async () => {
   expect(await debug.ask("scopes", { frameId: 7 })).toMatchObject({ success: false });
   expect((await kernel.request("control", "debug_request", {})).content["status"]).toBe("error");
 });
+
+it("a cell can tell whether a debugger is attached", async () => {
+  const { debug, run } = await newDebuggedSession();
+  const code = `Symbol.for("paxoslab.debugging") in globalThis`;
+  expect((await run(code)).result).toBe("true");
+  await debug.get("disconnect");
+  await expect.poll(async () => (await run(code)).result).toBe("false");
+});

@@ -18,7 +18,8 @@ import {
   type Message,
   type SingleDecree,
 } from "../../../protocols/single-decree/index.ts";
-import { simulate, type Run, type Scheduled, type Setup, type Trace } from "../../../engine/sim/index.ts";
+import type { Run, Scheduled, Setup, Trace } from "../../../engine/sim/index.ts";
+import { simulate } from "../../../tools/verify/index.ts";
 import { sentIn } from "../scenario.ts";
 import { committee } from "../wards.ts";
 

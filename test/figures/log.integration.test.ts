@@ -183,3 +183,10 @@ test("logFigure labels spans of slots, and omits a span beyond the log", () => {
   expect(figure.svg).not.toContain("not reached");
   expect(figure.text).toContain("From slot 4 on: new members.");
 });
+
+test("logFigure keeps its ballots off the first two colours only if it shows the drains or the pumps", () => {
+  const coloursWith = (command: string) =>
+    new Set(draw([writes(1, 0, { 0: [first!, command], 1: [second!, "b"] })]).svg.match(/(?<= )b\d(?=")/g));
+  expect(coloursWith("roads")).toEqual(new Set(["b0", "b1"]));
+  expect(coloursWith("pumps")).toEqual(new Set(["b2", "b3"]));
+});

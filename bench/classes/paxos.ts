@@ -73,7 +73,5 @@ const step: Protocol<V>["step"] = (state, input, { self }) =>
 /** The largest exhaustive stage of the lesson's check. */
 export function paxosModel(form: "class" | "step"): Model<ProtocolTypes> {
   const { model } = paxosChecks(Paxos).stages(Paxos)[1]!;
-  return form === "class"
-    ? model
-    : { ...model, protocol: { ...model.protocol, step: step as Protocol<ProtocolTypes>["step"] } };
+  return form === "class" ? model : { ...model, protocol: { ...model.protocol, step } };
 }

@@ -56,7 +56,7 @@ export function votingProperties(habits: Habits, rules: Rules): readonly Propert
 
 /** A protocol whose messages are narrated and drawn, if they are still those of the lesson. */
 export function narrated(habits: Habits, Class: ProcessClass, n: number): Protocol<V> {
-  if (habits.missing.length > 0) return habits.withValues(protocolOf(Class, n) as Protocol<V>);
+  if (habits.missing.length > 0) return habits.withValues(protocolOf(Class, n));
   const protocol = paxosProtocol(Class, n, Class.name) as unknown as Protocol<V>;
   const picture = protocol.phrases!.picture as Picture<V>;
   const sheet = { ...picture.sheet!, ...({ isChosenBy: rulesOf(habits, n).isChosenBy } as object) };

@@ -33,7 +33,7 @@ export class Cluster extends Rehearsal {
   readonly n: number;
 
   constructor(Class: ProcessClass, n: number, hasMayor = false) {
-    super(protocolOf(Class, n) as Protocol<V>, hasMayor ? n + 1 : n);
+    super(protocolOf(Class, n), hasMayor ? n + 1 : n);
     this.n = n;
   }
 

@@ -130,7 +130,7 @@ function withTimer(protocol: Protocol<V>, liars: readonly NodeId[], lastView: nu
 
 function narrated(habits: Habits, Class: ProcessClass, size: number): Protocol<V> {
   const protocol = habits.changed.length === 0 ? pbftProtocol(Class, size) : protocolOf(Class, size);
-  return habits.withValues(protocol as Protocol<ProtocolTypes>) as unknown as Protocol<V>;
+  return habits.withValues(protocol) as unknown as Protocol<V>;
 }
 
 /** @param more the properties that read the messages. */
@@ -190,7 +190,9 @@ function afterTenViews(habits: Habits, Class: ProcessClass): Model<ProtocolTypes
   run.pass("commit", [], [2], { view: 10, value: "" });
   const heard = run
     .sentOf("viewChange")
-    .flatMap(({ to, message: { kind: _, ...report } }) => (to === 3 && report["view"] === 10 ? report : []));
+    .flatMap(({ to, message: { view, signer, certificate } }) =>
+      to === 3 && view === 10 ? { view, signer, certificate } : [],
+    );
   const setting = {
     liar: 3,
     views: [10, 11],

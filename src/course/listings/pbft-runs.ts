@@ -35,7 +35,7 @@ export class Replicas extends Rehearsal {
     n: number,
     liars: readonly NodeId[] = nodes(n).slice(n - Math.floor((n - 1) / 3)),
   ) {
-    super(protocolOf(Class, n) as Protocol<V>, n);
+    super(protocolOf(Class, n), n);
     [this.liars, this.#changed] = [liars, changed];
     this.correct = nodes(n).filter((node) => !liars.includes(node));
   }

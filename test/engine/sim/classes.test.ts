@@ -28,8 +28,8 @@ class Queue extends Process<Queue> {
   onTellEach() {
     for (const item of this.waiting) this.send(0, "item", { item });
   }
-  onItem(_: { item: number }) {
-    this.decide("item");
+  onItem({ item }: { item: number }) {
+    this.decide(item > 0 && "item");
   }
   onTellAll({ reads }: { reads?: boolean }) {
     this.send(0, "items", { items: [...this.waiting], reads: reads ?? false });

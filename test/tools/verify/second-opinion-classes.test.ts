@@ -151,7 +151,7 @@ describe("is refused:", () => {
     }
     await expect(verify(modelOf(Counts, ["call"], { nodes: 2 }))).rejects.toThrow("but 2 run it");
     const served = (n: number) =>
-      verify(withClients(protocolOf(Counts, n), { servers: 1, clients: { A: ["x" as never] } }));
+      verify(withClients(protocolOf(Counts, n), { servers: 1, clients: { A: ["x"] } }));
     await expect(served(2)).rejects.toThrow("Write protocolOf(Counts, 1)");
     expect((await served(1)).outcome.kind).toBe("held");
   });

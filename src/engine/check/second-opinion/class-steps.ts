@@ -102,7 +102,7 @@ export class ClassSteps<V extends ProtocolTypes> {
     const [idle, changing]: [Step<V>[], Step<V>[]] = [[], []];
     for (const step of steps) (this.#isIdle(step) ? idle : changing).push(step);
     if (this.#twins.passing((twins) => idle.every((step) => this.#passes(step, state, twins)))) {
-      for (const step of idle) (this.#tried.add(step), this.covered.add(step));
+      for (const set of [this.#tried, this.covered]) for (const step of idle) set.add(step);
       return changing;
     }
     // One of them may have left hidden state for another.

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { frozenCopy, requirePlainData, sameData } from "../../../../src/protocols/core/index.ts";
 import { dataOf, restore } from "../../../../src/protocols/core/process/fields.ts";

@@ -51,7 +51,7 @@ export const rulesOf = (habits: Habits, n: number, proof = "the proof"): Rules =
 /** The properties of the votes, which are judged by the program's own quorums. */
 export function votingProperties(habits: Habits, rules: Rules): readonly Property<V>[] {
   const lens = { ...rules, voteIn: voteIn as never };
-  return habits.missing.length > 0 ? [] : asProperties([oneValueChosen(lens), learnedIsChosen(lens)]);
+  return habits.showsVotes(rules.n) ? asProperties([oneValueChosen(lens), learnedIsChosen(lens)]) : [];
 }
 
 /** A protocol whose messages are narrated and drawn, if they are still those of the lesson. */

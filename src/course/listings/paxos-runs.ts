@@ -152,6 +152,11 @@ export class Habits {
     });
   }
 
+  /** Whether the votes show what is chosen. They do not if even all of them decide nothing. */
+  showsVotes(n: number): boolean {
+    return this.missing.length === 0 && this.isChosenBy(n, nodes(n));
+  }
+
   /** The number of promises after which the program proposes. */
   promisesFor(n: number): number {
     return new Cluster(this.Class, n, this.hasMayor).prepare(this.proposerIn(n), "drains", nodes(n));

@@ -94,14 +94,14 @@ export class Habits {
   }
 }
 
-/** Counts what the backup 1 needs. Its own vote counts in any case, and so does the primary's pre-prepare. */
+/** Counts what the backup 1 needs. Its own vote counts in any case, and so does the primary's pre-prepare. If no number is enough, the result is 0, which demands nothing. */
 function quorumsOf(Class: ProcessClass): Habits["quorums"] {
   const run = new Replicas({ Class }, 4, []);
   run.request(0, request("drains"));
   run.deliver(({ to, message }) => message.kind === "prePrepare" || (message.kind === "prepare" && to !== 1));
   const countUntil = (kind: string, senders: readonly NodeId[], isDone: () => boolean): number => {
     const count = senders.findIndex((sender) => (run.pass(kind, [sender], [1]), isDone()));
-    return count === -1 ? senders.length : count + 1;
+    return count + 1;
   };
   const prepares = countUntil("prepare", [1, 0, 2, 3], () =>
     run.sentOf("commit").some(({ from }) => from === 1),

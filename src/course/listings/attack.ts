@@ -65,8 +65,8 @@ export function playbackOfAttack(attack: Attack): Playback | null {
     }),
   );
   const proven = muted(() => playIn({ ...model, properties: attack.proof(model) }, script));
-  const proofStep =
-    proven.violation && `${capitalise(proven.violation.property)} fails: ${problemIn(proven)}.`;
+  const how = problemIn(proven) === problem ? "" : `: ${problemIn(proven)}`;
+  const proofStep = proven.violation && `${capitalise(proven.violation.property)} fails${how}.`;
   const listing = { ...steps, ...(proofStep !== null && { proofStep }) };
   const lens = lensOf(model);
   if (lens === undefined) return { ...withoutIdleMessages(playback), listing };

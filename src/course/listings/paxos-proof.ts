@@ -104,6 +104,25 @@ export const oneVoteInABallot = ({ n, ballotInWords: words }: Rules): Property<V
       : `votes for both ${formatValue(last.value)} and ${formatValue(value)} in ${words(ballot)}`;
   });
 
+const oneValueInABallot = ({ proof, ballotInWords }: Rules): Property<V, readonly Vote[]> => ({
+  name: `step 4 of ${proof}`,
+  initial: [],
+  observe(proposals, _, event) {
+    const message = sentIn(event);
+    return message?.kind === "accept"
+      ? [...proposals, { ballot: message.ballot, value: message.value }]
+      : proposals;
+  },
+  violation(proposals) {
+    const last = proposals.at(-1);
+    const other =
+      last && proposals.find(({ ballot, value }) => sameBallot(ballot, last.ballot) && value !== last.value);
+    return other
+      ? `both ${formatValue(other.value)} and ${formatValue(last.value)} are proposed in ${ballotInWords(last.ballot)}`
+      : null;
+  },
+});
+
 /**
  * The steps that concern a proposer. They only explain an attack, because a safe variant may break them, for example by skipping
  * phase 1 of the lowest ballot.
@@ -111,14 +130,7 @@ export const oneVoteInABallot = ({ n, ballotInWords: words }: Rules): Property<V
 export function proposerSteps(rules: Rules, quorum: number): readonly Property<V>[] {
   const { n, proof, ballotInWords: words } = rules;
   return [
-    forEachNode<readonly Vote[]>(`step 4 of ${proof}`, n, (before, event) => {
-      const [earlier, message] = [before ?? [], sentIn(event)];
-      if (message?.kind !== "accept") return before;
-      const other = earlier.find(({ ballot }) => sameBallot(ballot, message.ballot));
-      if (other === undefined) return [...earlier, { ballot: message.ballot, value: message.value }];
-      if (other.value === message.value) return before;
-      return `proposes both ${formatValue(other.value)} and ${formatValue(message.value)} in ${words(other.ballot)}`;
-    }),
+    oneValueInABallot(rules),
     forEachNode<readonly (readonly [NodeId, Ballot])[]>(
       `step 1 of ${proof}`,
       n,
@@ -132,7 +144,7 @@ export function proposerSteps(rules: Rules, quorum: number): readonly Property<V
         );
         return size >= quorum
           ? before
-          : `proposes in ${words(message.ballot)} with only ${formatCount(size, "promise")} for it, which is no quorum`;
+          : `proposes in ${words(message.ballot)} although it has ${size === 0 ? "no promise" : `only ${formatCount(size, "promise")}`} for it`;
       },
       ["message", "send"],
     ),

@@ -14,6 +14,30 @@ const stepsOf = ({ situations }: Playback) => situations.flatMap(({ moves }) => 
 
 const htmlOf = (result: object) => Reflect.get(result, Symbol.for("Jupyter.display"))()["text/html"];
 
+/** The step of its lesson's proof that cites each letter. */
+const cited = (steps: Record<string, string>) =>
+  Object.fromEntries(
+    Object.entries(steps).flatMap(([letters, step]) => letters.split("").map((letter) => [letter, step])),
+  );
+const blamed: Record<string, Record<string, string>> = {
+  "02-single-decree": cited({
+    DF: "Step 1",
+    BCH: "Step 2",
+    IJ: "Step 3",
+    AE: "Step 4",
+    G: "The value-selection",
+    KL: "The learning",
+  }),
+  "03-failures": cited({ P: "Step 4", Q: "Step 2", R: "Step 3" }),
+  "08-fast-paxos": cited({ A: "The rule of one vote", BC: "The value-selection", D: "The learning" }),
+  "09-byzantine": cited({
+    AB: "The rule of one request",
+    F: "The rule that a certificate",
+    CEGH: "Step 1",
+    D: "Step 3",
+  }),
+};
+
 const listings = await Promise.all(
   lessons.map(async ({ lesson, harness }) => {
     const source = new ClassSource(await classIn(lesson));
@@ -37,6 +61,7 @@ describe.each(listings)(
         const { stage, script } = harness.subject.recorded[letter]!;
         const Struck = source.copy({ without: lettered.find((line) => line.letter === letter) });
         expect(playIn(checks.stages(Struck)[stage]!.model, script).violation, letter).not.toBeNull();
+        expect(attack.listing!.proofStep, letter).toMatch(new RegExp(`^${blamed[lesson]![letter]}.* fails`));
         expect(steps.length, letter).toBe(stepsOf(attack).length);
         expect(steps.length, letter).toBeLessThanOrEqual(25);
         if (sheets !== undefined) {

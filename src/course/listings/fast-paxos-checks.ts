@@ -33,7 +33,7 @@ import {
   votingProperties,
   withInvariant,
 } from "./paxos-checks.ts";
-import { acceptorSteps, oneVoteInABallot, type Rules } from "./paxos-proof.ts";
+import { oneVoteInABallot, type Rules } from "./paxos-proof.ts";
 import { Cluster, Habits } from "./paxos-runs.ts";
 import { stuckRun } from "./progress.ts";
 import { withOutsiders } from "./rehearsal.ts";
@@ -220,7 +220,7 @@ function stagesOf(habits: Habits, Class: ProcessClass): readonly Stage<V>[] {
 export function fastPaxosChecks(Listed: ProcessClass): Checks {
   const habits = new Habits(Listed, true);
   const small = (Class: ProcessClass): Model<V> => modelOf(habits, Class, 3, []);
-  const steps = [oneVoteInABallot(rulesFor(habits, 3)), ...acceptorSteps(rulesFor(habits, 3))];
+  const steps = [oneVoteInABallot(rulesFor(habits, 3))];
   const more = ["drains", "pumps", ""].map((value) => ({
     from: 4,
     to: 2,
@@ -238,7 +238,7 @@ export function fastPaxosChecks(Listed: ProcessClass): Checks {
     quorums: () => splitQuorums(habits),
     steps: [
       () => lateReports(habits, (Class, run) => replaying(habits, Class, run)),
-      () => loneAcceptor(habits, small, { steps, more }),
+      () => loneAcceptor(habits, small, { rules: rulesFor(habits, 3), steps, more }),
     ],
     progress: () =>
       stuckRun(

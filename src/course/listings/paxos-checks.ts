@@ -17,10 +17,16 @@ import {
 import { agreement, learnedIsChosen, oneValueChosen, validity } from "../../protocols/properties/index.ts";
 import { voteIn } from "../../protocols/single-decree/index.ts";
 import { formatCount, formatList } from "../../text/index.ts";
-import type { Stage } from "../../tools/verify/index.ts";
+import { playIn, type Stage } from "../../tools/verify/index.ts";
 import type { ProcessClass } from "./class-source.ts";
 import { noRival } from "./no-rival.ts";
-import { acceptorSteps, proposerSteps, type Rules } from "./paxos-proof.ts";
+import {
+  acceptorSteps,
+  oneValueInABallot,
+  proposerSteps,
+  reportsAreProposals,
+  type Rules,
+} from "./paxos-proof.ts";
 import { paxosProtocol } from "./paxos-protocol.ts";
 import { Cluster, Habits, propose } from "./paxos-runs.ts";
 import { stuckRun, type Attempt } from "./progress.ts";
@@ -183,6 +189,14 @@ export function lateReports(
   return `Tried ${name}: the next ballot adopts the chosen one.`;
 }
 
+interface LoneAcceptor {
+  readonly rules: Rules;
+  /** Further properties, and the proposals of a fast round. */
+  readonly steps?: readonly unknown[];
+  readonly more?: readonly Envelope[];
+  readonly crashes?: number;
+}
+
 /**
  * Gives one acceptor the requests of several ballots in every order, which reaches further than any search of a whole system.
  * @param others its model, in which it is node 2.
@@ -190,11 +204,7 @@ export function lateReports(
 export function loneAcceptor(
   habits: Habits,
   others: (Class: ProcessClass) => Model<V>,
-  {
-    steps,
-    more = [],
-    crashes = 0,
-  }: { steps: readonly unknown[]; more?: readonly Envelope[]; crashes?: number },
+  { rules, steps = [], more = [], crashes = 0 }: LoneAcceptor,
 ): ScriptedRun | string {
   const ballots = [
     [1, "drains"],
@@ -215,6 +225,15 @@ export function loneAcceptor(
       );
     }),
   );
+  const isProposed = ({ ballot, value }: { readonly ballot: unknown; readonly value: unknown }): boolean => {
+    const classic = requests.filter(({ message }) => sameData(message["ballot"], ballot));
+    return (classic.length > 0 ? classic : more).some(({ message }) => message["value"] === value);
+  };
+  const properties = asProperties([
+    ...steps,
+    ...acceptorSteps(rules),
+    reportsAreProposals(rules, isProposed),
+  ]);
   const modelWith =
     (messages: readonly Envelope[]) =>
     (Class: ProcessClass): Model<V> => {
@@ -223,7 +242,7 @@ export function loneAcceptor(
       return {
         ...withOutsiders(model, outsiders, messages),
         requests: [],
-        properties: asProperties(steps),
+        properties,
         crashes: { most: crashes, nodes: [2] },
       };
     };
@@ -236,6 +255,24 @@ export function loneAcceptor(
     script.some((action) => "message" in action && sameData(action.message, sent.message)),
   );
   return { name, script, modelOf: modelWith(used) };
+}
+
+/** Restarts a proposer after each of its first ballots, in none of which it has taken part as an acceptor. */
+function restartedProposer(habits: Habits, rules: Rules): ScriptedRun | string {
+  const name = "a proposer that restarts after each of its first five ballots";
+  const model = (Class: ProcessClass): Model<V> => ({
+    ...modelOf(habits, Class, 3, [], 1),
+    properties: asProperties([oneValueInABallot(rules)]),
+  });
+  for (let ballots = 1; ballots <= 5; ballots++) {
+    const run = new Cluster(habits.Class, 3);
+    for (let ballot = 0; ballot < ballots; ballot++) run.prepare(0, "drains", [1, 2]);
+    run.restart(0);
+    for (let ballot = 0; ballot < ballots; ballot++) run.prepare(0, "pumps", [1, 2]);
+    if (playIn(model(habits.Class), run.script).violation !== null)
+      return { name, script: run.script, modelOf: model };
+  }
+  return `Tried ${name}: no ballot gets two values.`;
 }
 
 /** Two ballots, because a proposer's first one may be below a rival's. */
@@ -294,9 +331,10 @@ function checksWith(habits: Habits, stages: Checks["stages"], proof: string, cra
         })),
       () =>
         loneAcceptor(habits, small, {
-          steps: acceptorSteps(rulesOf(habits, 3, proof)),
+          rules: rulesOf(habits, 3, proof),
           crashes: 2 * crashes,
         }),
+      ...(crashes > 0 ? [() => restartedProposer(habits, rulesOf(habits, 3, proof))] : []),
     ],
     progress: () =>
       stuckRun(

@@ -92,6 +92,18 @@ export function acceptorSteps({ n, proof, isAbove, ballotInWords: words }: Rules
   ];
 }
 
+/** Step 4 relies on every report being a copy of a proposal. */
+export const reportsAreProposals = (
+  { n, proof, ballotInWords }: Rules,
+  isProposed: (vote: Vote) => boolean,
+): Property<V> =>
+  forEachNode(`step 4 of ${proof}`, n, (_, event) => {
+    const message = sentIn(event);
+    const report = message?.kind === "promise" ? message.accepted : null;
+    if (!report || isProposed(report)) return null;
+    return `reports a vote for ${formatValue(report.value)} in ${ballotInWords(report.ballot)}, which nobody has proposed`;
+  });
+
 /** In a fast round, it is the acceptors that keep a ballot from choosing two values. */
 export const oneVoteInABallot = ({ n, ballotInWords: words }: Rules): Property<V> =>
   forEachNode<Vote>("the rule of one vote in a round", n, (last, event) => {
@@ -104,7 +116,7 @@ export const oneVoteInABallot = ({ n, ballotInWords: words }: Rules): Property<V
       : `votes for both ${formatValue(last.value)} and ${formatValue(value)} in ${words(ballot)}`;
   });
 
-const oneValueInABallot = ({ proof, ballotInWords }: Rules): Property<V, readonly Vote[]> => ({
+export const oneValueInABallot = ({ proof, ballotInWords }: Rules): Property<V, readonly Vote[]> => ({
   name: `step 4 of ${proof}`,
   initial: [],
   observe(proposals, _, event) {

@@ -240,7 +240,6 @@ function stagesOf(habits: Habits, Class: ProcessClass): readonly Stage<ProtocolT
         certificatesAreSupported(0, prepares),
         executionsAreSupported(0, commits),
         certificatesAreReported(0),
-        oneRequestInAView(0),
       ]),
       runs: 1_000,
     },

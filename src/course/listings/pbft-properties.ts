@@ -29,8 +29,14 @@ interface Deed {
   readonly value: string | null;
 }
 
+/** The view of an execution whose decision does not name one. */
+const anyView = -1;
+
 function deedIn(node: NodeId, event: Observation<V>): Deed | undefined {
-  if (event.kind === "decide") return { node, kind: "execution", view: 0, value: event.decision.value };
+  if (event.kind === "decide") {
+    const { view = anyView, value } = event.decision as Partial<Vote>;
+    return { node, kind: "execution", view, value: value! };
+  }
   if (event.kind !== "send") return undefined;
   const { message } = event;
   if (message.kind === "viewChange") return { node, kind: "viewChange", view: message.view, value: null };
@@ -79,7 +85,7 @@ const only =
   (deed: Deed): Deed | undefined =>
     kinds.includes(deed.kind) ? deed : undefined;
 const inWords = ({ value, view }: Vote | Deed): string => `${formatData(value)} in view ${view}`;
-const countFor = ({ view, value }: Deed, deeds: readonly Deed[]): number =>
+const countFor = ({ view, value }: Vote | Deed, deeds: readonly Deed[]): number =>
   deeds.filter((other) => other.view === view && other.value === value).length;
 
 /** A commit claims a certificate. */
@@ -104,15 +110,16 @@ export const certificatesAreSupported = (
   quorum: number,
   name = "a certificate has the votes of a quorum",
 ): Property<V> =>
-  onDeeds(
-    name,
-    liar,
-    only("support"),
-    (deed, earlier) =>
-      deed.kind === "commit" &&
-      countFor(deed, earlier) + 1 < quorum &&
-      `node ${deed.node} claims a certificate for ${inWords(deed)}, which no quorum has supported`,
-  );
+  onDeeds(name, liar, only("support"), (deed, earlier, event) => {
+    const reported =
+      event.kind === "send" && event.message.kind === "viewChange" ? event.message.certificate : null;
+    const claim = deed.kind === "commit" ? deed : reported;
+    return (
+      claim &&
+      countFor(claim, earlier) + 1 < quorum &&
+      `node ${deed.node} claims a certificate for ${inWords(claim)}, which no quorum has supported`
+    );
+  });
 
 /** Likewise, a hasty execution does harm only in a later view. */
 export const executionsAreSupported = (
@@ -124,10 +131,15 @@ export const executionsAreSupported = (
     name,
     liar,
     only("commit"),
-    ({ kind, node, value }, earlier) =>
+    ({ kind, node, view, value }, earlier) =>
       kind === "execution" &&
       quorum > 1 &&
-      !earlier.some((commit) => commit.value === value && countFor(commit, earlier) + 1 >= quorum) &&
+      !earlier.some(
+        (commit) =>
+          [commit.view, anyView].includes(view) &&
+          commit.value === value &&
+          countFor(commit, earlier) + 1 >= quorum,
+      ) &&
       `node ${node} executes ${formatData(value)} without the commits of a quorum`,
   );
 
@@ -154,6 +166,7 @@ export const certificatesAreReported = (liar: NodeId): Property<V> =>
     );
   });
 
+/** This only explains an attack, since nobody heeds a pre-prepare that a backup sends. */
 export const oneRequestInAView = (liar: NodeId): Property<V> =>
   onDeeds(
     "the rule of one request in a view",

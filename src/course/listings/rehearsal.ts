@@ -1,4 +1,4 @@
-/** Drives a program by hand, to learn about it or to bring it into a state. It sees only what the nodes send and decide. */
+/** Drives a program by hand, to learn about it or to bring it into a state. It sees only what the nodes send, save and decide. */
 import { guardedProtocol, namesOf, type Model } from "../../engine/check/index.ts";
 import type {
   Chooser,
@@ -34,6 +34,7 @@ export class Rehearsal {
   readonly #protocol: Protocol<V>;
   readonly #states: unknown[];
   readonly #inputs: Input<V>[][];
+  readonly #disks = new Map<NodeId, unknown>();
   #inFlight: Envelope[] = [];
 
   /** @param nodes how many to start, or the states in which they already are. */
@@ -58,6 +59,12 @@ export class Rehearsal {
   timer(node: NodeId, timer: string): void {
     this.script.push({ kind: "timer", node, timer });
     this.#step(node, { kind: "timer", timer });
+  }
+
+  restart(node: NodeId): void {
+    this.script.push({ kind: "crash", node }, { kind: "restart", node, disk: "kept" });
+    this.#states[node] = this.#protocol.initial(node);
+    this.#step(node, { kind: "start", persisted: this.#disks.get(node) ?? null });
   }
 
   /** Delivers a message of a node that does not run the program. */
@@ -110,6 +117,7 @@ export class Rehearsal {
     this.#inputs[self]!.push(input);
     for (const effect of effects) {
       if (effect.kind === "decide") this.decisions.push({ node: self, decision: effect.decision });
+      if (effect.kind === "persist") this.#disks.set(self, effect.value);
       if (effect.kind !== "send") continue;
       const envelope = { from: self, to: effect.to, message: effect.message as Message };
       this.sent.push(envelope);

@@ -77,6 +77,33 @@ test.each([
     ["{ ballot, accepted: this.accepted }", "{ ballot }", "from, accepted);", "from, null);"],
     "agreement",
   ],
+  [
+    "03",
+    "only the first round is saved",
+    ["P: this.save();", "if (this.round === 1) this.save();"],
+    "are proposed in ballot 2:0",
+  ],
+  [
+    "03",
+    "a report has the ballot of the promise",
+    [
+      "    this.promised = ballot;\n Q:",
+      "if (this.accepted) this.accepted.ballot = this.promised;\n this.promised = ballot;\n Q:",
+    ],
+    "Violated",
+  ],
+  [
+    "09",
+    "a vote is reported as a certificate",
+    ["certificate: this.certificate }", "certificate: this.supported }"],
+    "no quorum has supported",
+  ],
+  [
+    "09",
+    "the commits of an earlier view count",
+    ["    this.commits.clear();\n", ""],
+    "without the commits of a quorum",
+  ],
 ])("lesson %s is violated if %s", { timeout: 120_000 }, async (lesson, _, edit, words) => {
   expect(await checked(lesson, ...edit)).toEqual({
     verdict: "violated",

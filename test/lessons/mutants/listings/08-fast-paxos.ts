@@ -26,12 +26,11 @@ export const listing: Listing = {
     "An older vote replaces a newer one, or the same value is decided again.": [
       "FastPaxos: last && !isAbove(vote.ballot, last.ballot) → false",
     ],
-  },
-  surviving: {
-    "progress in more than one run": [
-      "FastPaxos: last && !isAbove(vote.ballot, last.ballot) → last",
-      "FastPaxos: !isAbove(vote.ballot, last.ballot) → isAbove(vote.ballot, last.ballot)",
+    "A larger quorum is safe, and tolerates fewer failures.": [
+      "FastPaxos: 3 → 4",
+      "FastPaxos: 4 → (3)",
       "FastPaxos: vote.ballot.round === 1 → true",
     ],
   },
+  surviving: {},
 };

@@ -31,7 +31,8 @@ type Use = readonly [what: string, colour: number];
 
 function expectOwnColours(name: string, uses: readonly Use[]): void {
   for (const [what, colour] of uses) {
-    const own = ["drains", "pumps"].indexOf(what.replace(/^the /, ""));
+    // A message's label ends with its value.
+    const own = ["drains", "pumps"].indexOf(what.split(" ").at(-1)!);
     if (own === -1) expect.soft(colour, `${name}: ${what}`).toBeGreaterThan(1);
     else expect.soft(colour, `${name}: ${what}`).toBe(own);
   }

@@ -31,8 +31,7 @@ type Use = readonly [what: string, colour: number];
 
 function expectOwnColours(name: string, uses: readonly Use[]): void {
   for (const [what, colour] of uses) {
-    // A message's label ends with its value.
-    const own = ["drains", "pumps"].indexOf(what.split(" ").at(-1)!);
+    const own = ["drains", "pumps"].indexOf(what.replace(/^(?:the|prepared) /, ""));
     if (own === -1) expect.soft(colour, `${name}: ${what}`).toBeGreaterThan(1);
     else expect.soft(colour, `${name}: ${what}`).toBe(own);
   }

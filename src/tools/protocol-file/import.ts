@@ -118,7 +118,7 @@ function installLoader(): void {
 
 /** Whether a module is the user's own code. Installed packages and this program's modules, which are stateless, are not. */
 const isUsersFile = (url: string): boolean =>
-  url.startsWith("file:") && !url.includes("/node_modules/") && !url.startsWith(home);
+  url.startsWith("file:") && !url.includes("/node_modules/") && !isOwn(url);
 
 /** The timeout for loading a file, in milliseconds. A slower file is probably waiting forever. */
 const loadTimeout = 60_000;
@@ -147,8 +147,9 @@ async function importFreshCopy(url: string): Promise<unknown> {
   }
 }
 
-/** The folder of this package. */
-const home = new URL("../../", import.meta.url).href;
+/** Whether a file belongs to this package. It compares paths, because loaders escape different characters in a URL. */
+const isOwn = (url: string): boolean =>
+  fileURLToPath(url).startsWith(fileURLToPath(new URL("../../", import.meta.url)));
 
 /** Formats an error with its location if it was thrown in a user's file rather than in this package; otherwise null. */
 export function faultInFile(error: unknown): string | null {
@@ -156,7 +157,7 @@ export function faultInFile(error: unknown): string | null {
   const frame = frameLocations(error.stack ?? "")
     .map(({ script, line }) => ({ script: mappedUrl(script) ?? script, line }))
     .find(({ script }) => script.startsWith("file:"));
-  if (frame === undefined || frame.script.startsWith(home)) return null;
+  if (frame === undefined || isOwn(frame.script)) return null;
   return `${error.name}: ${error.message} (${fileURLToPath(frame.script)}, line ${frame.line})`;
 }
 

@@ -121,11 +121,18 @@ test("uncoordinated recovery settles a collision after three delays", async () =
   expect(textOf("uncoordinated")).toMentionInOrder(delays, 4);
 });
 
-test("a Mayor who counts only the votes that he has seen lets two values be chosen", async () => {
+test("a Mayor who counts only the votes that he has seen decides two values", async () => {
   await expectEditsInTurn("08-fast-paxos", {
     suggestedIn: "seen-votes-only",
     shownBy: "listing-check",
-    edits: [{ cell: "listing", replace: "+ silent", by: "", shows: /Violated: at most one value is chosen/ }],
+    edits: [
+      {
+        cell: "listing",
+        replace: "+ silent",
+        by: "",
+        shows: /Violated: agreement.*decided "pumps" after "drains"/,
+      },
+    ],
   });
 });
 

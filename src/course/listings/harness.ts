@@ -78,8 +78,8 @@ async function withOrderIfNeeded<T>(Class: ProcessClass, work: (adapt: Adapter) 
 
 type Adapter = (Class: ProcessClass) => ProcessClass;
 
-export const harnessFor = (subject: Subject): Harness => ({
-  subject,
+export const harnessFor = (subject: Omit<Subject, "stages">): Harness => ({
+  subject: { ...subject, stages: (Class) => subject.checksOf(Class).stages(Class) },
   check: async (Class) => withOrderIfNeeded(Class, async (adapt) => check(subject, Class, adapt)),
   async strike(Class, letter) {
     const source = new ClassSource(Class);
@@ -109,7 +109,11 @@ export const harnessFor = (subject: Subject): Harness => ({
 });
 
 /** Tries the quorums, the stages, the steps of the proof and progress, in that order. */
-async function check(subject: Subject, Class: ProcessClass, adapt: Adapter): Promise<StagedResult<V>> {
+async function check(
+  subject: Omit<Subject, "stages">,
+  Class: ProcessClass,
+  adapt: Adapter,
+): Promise<StagedResult<V>> {
   const checks = await watched(() => subject.checksOf(adapt(Class)));
   // An edit may leave messages that the sheet cannot read, or names that a copy cannot see. The usual player then shows the run.
   const drawn = ({ script, modelOf }: Omit<ScriptedRun, "name">, title?: string): Playback | undefined =>

@@ -40,6 +40,8 @@ export interface Recording {
 }
 
 export interface Subject {
+  /** The searches of a class, which are a part of its checks. */
+  readonly stages: (Class: ProcessClass) => readonly Stage<V>[];
   readonly checksOf: (Class: ProcessClass) => Checks;
   readonly notChecked: string;
   /** By letter. A recording only saves the search: it counts if it still ends in a violation when it is replayed. */

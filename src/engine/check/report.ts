@@ -47,7 +47,7 @@ export interface RecordedCalls<V extends ProtocolTypes> {
     readonly now: Time;
   }[];
   /** The results of one of these steps, in which equal states are the same object. */
-  outcomesOf(step: RecordedCalls<V>["steps"][number]): readonly Transition<V>[];
+  outcomesOf?(step: RecordedCalls<V>["steps"][number]): readonly Transition<V>[];
   /** The calls of `observe` of the property with this index. */
   observations(
     property: number,

@@ -52,10 +52,13 @@ describe("the stages of a project", () => {
     },
   );
 
-  it("accept a class with private fields, and one that serves its clients in the order of a Map", async () => {
+  it("accept a class with private fields, and one that depends on the order of a Map", async () => {
     const text = solutionText("class-paxos")
       .replaceAll(/\bvoters\b/g, "#voters")
-      .replace("this.waiting.clear();", "this.decide([...this.waiting.keys()][0]);\nthis.waiting.clear();");
+      .replace(
+        "this.waiting.clear();",
+        "this.wanted = String([...this.waiting.keys()][0]);\nthis.waiting.clear();",
+      );
     expect((await judgedText(await loadExercise("paxos-server"), text)).points).toBe(10);
   });
 

@@ -46,7 +46,13 @@ function typeErrors(reproductions: readonly Reproduction[]): readonly string[] {
   const files = new Map(reproductions.map(({ name, text, calls }) => [text + calls.join("\n"), name]));
   const texts = [...files.keys()];
   // As in a student's editor, a result that is never used is not an error.
-  const compilerOptions = { noUnusedLocals: false, incremental: false, tsBuildInfoFile: null, types: [] };
+  const compilerOptions = {
+    noUnusedLocals: false,
+    incremental: false,
+    tsBuildInfoFile: null,
+    types: ["node"],
+    typeRoots: [join(root, "node_modules/@types")],
+  };
   const config = { extends: join(root, "tsconfig.json"), compilerOptions, include: ["."], exclude: [] };
   const folder = writeFiles(folderOfTest(), {
     ...Object.fromEntries(texts.map((text, nth) => [`${nth}.ts`, text])),

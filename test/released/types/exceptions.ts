@@ -1,5 +1,5 @@
 /**
- * The differences that stand, because no declaration can satisfy both releases. Each one amends the recorded
+ * The differences that stand, because no declaration can satisfy both releases, or because a type was wrong. Each one amends the recorded
  * declarations of a release, so that everything around it is still compared exactly.
  */
 import type { Declarations } from "./declarations.ts";
@@ -81,7 +81,44 @@ export const exceptions: Readonly<Record<string, readonly Amendment[]>> = {
   f1643c5e: [],
   "28cd3314": [],
   "509acf58": [],
-  "4cf650b4": [],
+  "4cf650b4": [
+    {
+      from: /(export type StateOf<P> = \{[^]*? : Key\]:) P\[Key\] extends ReadonlyMap[^]*?P\[Key\];\n\};/,
+      to: `$1 0 extends 1 & P[Key] ? P[Key] : Stored<P[Key]>;
+};
+export type HasCollection<T, Depth extends unknown[] = [
+]> = T extends ReadonlySet<unknown> | ReadonlyMap<unknown, unknown> ? true : Depth["length"] extends 5 ? false : T extends readonly (infer Item)[] ? HasCollection<Item, [
+    ...Depth,
+    0
+]> : T extends object ? HasCollection<T[keyof T], [
+    ...Depth,
+    0
+]> : false;
+export type Stored<T> = T extends ReadonlyMap<infer Name, infer Value> ? readonly (readonly [
+    Stored<Name>,
+    Stored<Value>
+])[] : T extends ReadonlySet<infer Item> ? readonly Stored<Item>[] : true extends HasCollection<T> ? {
+    [Key in keyof T]: Stored<T[Key]>;
+} : T;`,
+      because:
+        "The type said Set of a field such as `Set | null`, of which a state holds an array, so that an invariant on its size was never false. It is the same for every class whose fields 0.5.0 could store.",
+    },
+    {
+      from: /(export interface ProcessTypes<P> \{[^]*?message: InputOf<P>);([^]*?\n\})/,
+      to: `$1 | Reply<P>;$2
+export type Reply<P> = "reply" extends keyof Handlers<P> ? never : Handlers<P> extends {
+    readonly call: {
+        readonly sequence: number;
+    };
+} ? {
+    readonly kind: "reply";
+    readonly sequence: number;
+    readonly result: any;
+} : never;`,
+      because:
+        "This adds a message only to a class that answers calls without a handler for replies, which did not compile.",
+    },
+  ],
 };
 
 /** @throws Error for an amendment that matches nothing. */

@@ -76,7 +76,7 @@ export class ClassSteps<V extends ProtocolTypes> {
         if (isSpent()) return void (this.#isComplete = false);
         const input = step.input.kind === "start" ? { ...step.input, persisted: disk } : step.input;
         for (const [outcome, result] of this.#outcomesOf(step, state, input).entries()) {
-          const after = this.#calls.outcomesOf(step)[outcome]!.state;
+          const after = this.#calls.outcomesOf!(step)[outcome]!.state;
           const version = this.#twins.beyondData(result.state);
           if (version !== undefined) this.covered.add(step);
           const known = versions.get(after) ?? versions.set(after, []).get(after)!;
@@ -111,12 +111,12 @@ export class ClassSteps<V extends ProtocolTypes> {
   }
 
   #isIdle(step: Step<V>): boolean {
-    const outcomes = this.#calls.outcomesOf(step);
+    const outcomes = this.#calls.outcomesOf!(step);
     return outcomes.length === 1 && outcomes[0]!.state === step.state;
   }
 
   #passes(step: Step<V>, state: V["state"], twins: Twins): boolean {
-    const [expected] = this.#calls.outcomesOf(step);
+    const [expected] = this.#calls.outcomesOf!(step);
     const context: Context = { self: step.node, now: step.now, choose: refuseToChoose, twins };
     try {
       const { answer } = callPurely(() => this.#model.protocol.step(state, step.input, context), step);

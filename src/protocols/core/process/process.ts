@@ -66,15 +66,15 @@ export abstract class Process<P, Decision = unknown> {
     return this.#around.context;
   }
 
-  /**
-   * Sends the message `{ kind, ...fields }`, as its fields are at this moment. A class that has `onCall` answers its clients with
-   * `this.send(client, "reply", { sequence, result })`, and needs no handler for that.
-   */
-  send<Kind extends keyof Handlers<P> | Reply<P>["kind"]>(
+  /** Answers a client's call. A class that has `onCall` needs no handler for the reply. */
+  send(
     to: NodeId,
-    kind: Kind,
-    ...[fields]: FieldsOf<P, Kind>
-  ): void {
+    kind: Reply<P>["kind"],
+    fields: { readonly sequence: number; readonly result: unknown },
+  ): void;
+  /** Sends the message `{ kind, ...fields }`, as its fields are at this moment. */
+  send<Kind extends keyof Handlers<P>>(to: NodeId, kind: Kind, ...[fields]: FieldsOf<P, Kind>): void;
+  send(to: NodeId, kind: unknown, fields?: unknown): void {
     this.#around.effects.push({ kind: "send", to, message: messageOf(kind, fields) });
   }
 

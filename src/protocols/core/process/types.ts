@@ -21,11 +21,9 @@ export type Reply<P> = "reply" extends keyof Handlers<P>
     : never;
 
 /** The arguments that follow the kind of a message: its fields, unless its handler takes none. */
-export type FieldsOf<P, Kind> = Kind extends keyof Handlers<P>
-  ? unknown extends Handlers<P>[Kind]
-    ? []
-    : [fields: Handlers<P>[Kind]]
-  : [fields: { readonly sequence: number; readonly result: unknown }];
+export type FieldsOf<P, Kind extends keyof Handlers<P>> = unknown extends Handlers<P>[Kind]
+  ? []
+  : [fields: Handlers<P>[Kind]];
 
 /** The kinds whose handlers take no fields, and so can handle a timer. */
 export type TimerOf<P> = {

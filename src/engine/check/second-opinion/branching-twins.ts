@@ -96,7 +96,8 @@ export class BranchingTwins implements Twins {
       },
     });
     for (const [from, twin] of used) {
-      isStill &&= hasPassed && twin.isStill() && sameData(twin.beyondData(this.#constants), from?.beyondData);
+      const isUnchanged = twin.isStill();
+      isStill &&= hasPassed && isUnchanged && sameData(twin.beyondData(this.#constants), from?.beyondData);
       if (isStill) from!.twin = twin;
     }
     return isStill && hasPassed;

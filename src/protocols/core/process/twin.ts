@@ -133,9 +133,12 @@ export class Twin {
     return this.#take(input, context);
   }
 
+  /** Ends a batch. Until then, {@link requireIdle} would take its changes for those of a promise. */
   isStill(): boolean {
+    const before = this.#inserted;
     [this.#copy, this.#passing] = [this.#passing, undefined];
-    return this.#instance!.data("as inserted", this.#inserted) === this.#inserted;
+    this.#inserted = this.#instance!.data("as inserted", before);
+    return this.#inserted === before;
   }
 
   /** Call this once after {@link compare} or {@link isStill}. */

@@ -12,6 +12,10 @@ test("verify and play agree with plain JavaScript on generated classes, or refus
   expect(counts["right play"]).toBeGreaterThanOrEqual(25);
 });
 
+test("a step that only reorders a collection is not mistaken for work after a handler has returned", async () => {
+  expect((await tally([58, 84, 327, 472])).failures).toEqual([]);
+});
+
 test("the comparison notices a base class that changes every decision", async () => {
   abstract class Faulty extends product.Process<object> {
     override decide(decision: unknown) {

@@ -21,6 +21,7 @@ export interface Log {
 export type LoggedEvent = { readonly node: NodeId } & (
   | { readonly kind: "send"; readonly message: unknown }
   | { readonly kind: "deliver"; readonly from: NodeId; readonly message: unknown }
+  | { readonly kind: "decide"; readonly decision: unknown }
   | { readonly kind: "crash" | "start" }
 );
 
@@ -72,7 +73,7 @@ const asBallot = (ballot: SheetBallot): Ballot =>
   typeof ballot === "number" ? { round: ballot, node: 0 } : ballot;
 export const compareSheetBallots = (a: SheetBallot, b: SheetBallot): number =>
   compareBallots(asBallot(a), asBallot(b));
-const defaultLabel = (ballot: SheetBallot): string =>
+export const defaultLabel = (ballot: SheetBallot): string =>
   typeof ballot === "number" ? `${ballot}` : formatBallot(ballot);
 
 /**

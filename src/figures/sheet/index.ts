@@ -11,6 +11,7 @@ export {
 } from "./history.ts";
 export { boxHeights, layOutSheet } from "./layout.ts";
 export { legendOf } from "./legend.ts";
+export { readLog, type LogPlace, type LogView } from "./log.ts";
 export { sheetStyle } from "./marks.ts";
 export { observersSheet } from "./observer.ts";
 export { proposersSheet } from "./proposer.ts";

@@ -9,6 +9,32 @@ export interface Sheet {
   readonly columns: readonly Column[];
   /** Whether it speaks of answers and signatures, and not yet of promises and chosen values. */
   readonly isMeeting?: boolean;
+  /** A log has one sheet for each slot. They share the rows, and their columns follow one another. */
+  readonly slots?: readonly Slot[];
+}
+
+export interface Slot {
+  readonly number: number;
+  /** It is the first unused slot, and stands for all later ones too. */
+  readonly isRest?: true;
+  readonly verdict: SlotVerdict;
+  /** What the node in each row has applied here. */
+  readonly applied: readonly (Applied | null)[];
+}
+
+/**
+ * As for a column, a value is `open` to an observer and `maybe` to a leader. A slot in which nothing can win is a `gap` if a later
+ * one is in use, and otherwise `free`. It is `unknown` to a leader that has too few promises.
+ */
+export interface SlotVerdict {
+  readonly kind: "chosen" | "open" | "maybe" | "gap" | "free" | "unknown" | "withheld";
+  readonly values: readonly string[];
+}
+
+export interface Applied {
+  readonly value: string;
+  /** No quorum had voted for the value when the node applied it. */
+  readonly isUnchosen?: true;
 }
 
 /** Draws attention to a box, or to the head of a column. */
@@ -21,10 +47,14 @@ export interface Row {
   readonly name: string;
   /** An acceptor is silent if the proposer whose view this is has no promise from it. */
   readonly status?: "crashed" | "restarted" | "silent";
+  /** In a log, the label of the highest ballot that it has promised or voted in. That one promise guards every slot. */
+  readonly promised?: string;
 }
 
 export interface Column {
   readonly label: string;
+  /** In a log, the number of its slot. */
+  readonly slot?: number;
   /** The name of the node that began the ballot. */
   readonly owner: string | null;
   readonly proposed: readonly string[];
@@ -48,7 +78,9 @@ export interface Column {
 export type BrokenRuleInColumn =
   | { readonly kind: "two values" }
   /** By the proposer's own promises, that column may have chosen this other value, or any value if it is null. */
-  | { readonly kind: "rash"; readonly column: number; readonly value: string | null };
+  | { readonly kind: "rash"; readonly column: number; readonly value: string | null }
+  /** A heartbeat of this ballot covered the slot before the proposal was chosen. Its sender had applied this other value, if any. */
+  | { readonly kind: "announced"; readonly applied: string | null };
 
 export interface Box {
   readonly votes: readonly string[];

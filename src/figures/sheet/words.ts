@@ -30,6 +30,7 @@ export const titleOf = ({ label, owner }: Column, joint = " · "): string =>
 export function brokenRuleText(broken: BrokenRuleInBox | BrokenRuleInColumn, sheet: Sheet): string {
   if (broken.kind === "two votes") return "voted twice";
   if (broken.kind === "two values") return "two values";
+  if (broken.kind === "announced") return "announced as chosen";
   const { promise, promising } = termsOf(sheet);
   const label = sheet.columns[broken.column]!.label || "a vote";
   if (broken.kind === "hidden") return `did not report ${label}`;

@@ -211,7 +211,7 @@ export type {
   Picture,
   Voter,
 } from "./picture.ts";
-export type { SheetAct, SheetBallot, SheetLens } from "./sheet.ts";
+export type { LogAct, LogSheetLens, SheetAct, SheetBallot, SheetLens } from "./sheet.ts";
 export {
   forServers,
   keepingOrder,

@@ -1,5 +1,5 @@
 import type { Name, NodeId } from "./nodes.ts";
-import type { SheetLens } from "./sheet.ts";
+import type { LogSheetLens, SheetLens } from "./sheet.ts";
 import type { ProtocolTypes } from "./vocabulary.ts";
 
 /** Describes how the stage draws a protocol's nodes and messages. No verdict depends on it. */
@@ -21,6 +21,8 @@ export interface Picture<V extends ProtocolTypes> {
   readonly meters?: (run: MeteredRun<V>, name: Name) => readonly Meter[];
   /** @internal How to read a run as a vote sheet. */
   readonly sheet?: SheetLens<V["message"]>;
+  /** @internal How to read a run as one vote sheet for each slot. */
+  readonly logSheet?: LogSheetLens<V["message"], V["decision"]>;
 }
 
 /**

@@ -19,6 +19,33 @@ export type SheetAct = { readonly ballot: SheetBallot } & (
   | { readonly kind: "vote"; readonly value: unknown }
 );
 
+/** What a message means for a log, which has a sheet for each slot. */
+export type LogAct = { readonly ballot: SheetBallot } & (
+  | { readonly kind: "ask"; readonly first: number }
+  | {
+      readonly kind: "promise";
+      readonly votes: readonly {
+        readonly slot: number;
+        readonly ballot: SheetBallot;
+        readonly value: unknown;
+      }[];
+      /** The first slot on which it reports, if that is not the one that was asked for. */
+      readonly first?: number;
+    }
+  | { readonly kind: "propose"; readonly slot: number; readonly value: unknown }
+  /** Without a value, it is a vote for what its sender was last asked to accept there. */
+  | { readonly kind: "vote"; readonly slot: number; readonly value?: unknown }
+  /** The leader of the ballot says that all slots below the index are chosen. */
+  | { readonly kind: "announce"; readonly commitIndex: number }
+);
+
+export interface LogSheetLens<Message, Decision> extends Pick<SheetLens<Message>, "voters" | "isChosenBy"> {
+  readonly read: (message: Message) => readonly LogAct[];
+  readonly applied: (decision: Decision) => { readonly slot: number; readonly value: unknown } | undefined;
+  /** Whether a leader promises its own ballot, and votes for its own proposals, without a message. */
+  readonly isOwnReplySilent?: boolean;
+}
+
 export interface SheetLens<Message> {
   readonly voters: readonly NodeId[];
   readonly read: (message: Message) => readonly SheetAct[];

@@ -26,9 +26,10 @@ import { apply, installSnapshot, learn, onCatchUp, onMissing } from "./learner.t
 import { pending, quorumsInForce } from "./members.ts";
 import type { Message } from "./messages.ts";
 import { multiPaxosPhrases } from "./phrases.ts";
-import { multiPaxosPicture } from "./picture.ts";
+import { formatValue, multiPaxosPicture } from "./picture.ts";
 import { answerReads, onRead, onReadQuestion, onReadSlot, repeatReads } from "./reads.ts";
 import { defaultRules } from "./rules.ts";
+import { multiPaxosSheet } from "./sheet.ts";
 import { blank, quorumsFrom } from "./values.ts";
 import {
   electionTimer,
@@ -69,7 +70,10 @@ export function multiPaxos(configuration: Configuration): Protocol<MultiPaxos> {
     wanted: emptyArray,
     reads: emptyArray,
   };
-  const picture = multiPaxosPicture((state) => quorumsInForce(state, common));
+  const picture = {
+    ...multiPaxosPicture((state) => quorumsInForce(state, common)),
+    logSheet: multiPaxosSheet(configuration.quorums, formatValue),
+  };
   const protocol: Protocol<MultiPaxos> = {
     name: "Multi-Paxos",
     phrases: { ...multiPaxosPhrases, picture },

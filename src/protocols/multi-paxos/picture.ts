@@ -71,7 +71,7 @@ export function multiPaxosPicture<S, C, R>(
 /** Short logs are padded so that they line up, and long ones are cut to fit on a card. */
 const [minSlots, maxSlots] = [2, 3];
 
-const formatValue = (value: Value): string =>
+export const formatValue = (value: Value): string =>
   value.kind === "commands" ? value.commands.map(({ command }) => tokenText(command)).join(", ") : value.kind;
 
 const slotsBelow = (end: Slot): string => (end === 1 ? "slot 0" : `slots 0–${end - 1}`);

@@ -14,6 +14,7 @@ import {
   logOnDisk,
   multiPaxosPhrases,
   multiPaxosPicture,
+  multiPaxosSheet,
   type Proposal,
   type Role,
   type SlotProposal,
@@ -79,6 +80,7 @@ export function wardLogPicture(quorums: QuorumSystem): Picture<WardLog> {
     Object.fromEntries(Object.entries(glyphs).map(([key, glyph]) => [key, uncoloured(glyph)]));
   return {
     ...picture,
+    logSheet: multiPaxosSheet(quorums, slotInWords),
     disk: (...input) => plain(picture.disk(...input)),
     memory(state, self, name) {
       const balance = state.replica.service["fund"];

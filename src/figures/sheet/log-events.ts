@@ -1,0 +1,115 @@
+/** Turns a run of a log into one act for each event, and supplies what its messages only imply. */
+import type { LogAct, LogSheetLens, NodeId, SheetAct } from "../../protocols/core/index.ts";
+import { formatValue } from "../words.ts";
+import { compareSheetBallots, defaultLabel, type Log } from "./history.ts";
+
+/** Every promise has its `first`, and every vote its `value`. */
+export type Act = Required<LogAct>;
+type Vote = Extract<Act, { kind: "vote" }>;
+
+export type LogEvent = { readonly node: NodeId } & (
+  | { readonly kind: "send"; readonly message: Act }
+  | { readonly kind: "deliver"; readonly from: NodeId; readonly message: Act }
+  | { readonly kind: "decide"; readonly decision: { readonly slot: number; readonly value: string } }
+  | { readonly kind: "crash" | "start" }
+);
+
+/** Of the deliveries, only those of the promises that a leader can have used remain. */
+export function logEventsIn({ events }: Log, lens: LogSheetLens<unknown, unknown>): readonly LogEvent[] {
+  const reader = new Reader(lens);
+  for (const event of events) {
+    if (event.kind === "send") for (const act of lens.read(event.message)) reader.send(event.node, act);
+    if (event.kind === "deliver")
+      for (const act of lens.read(event.message)) reader.deliver(event.from, event.node, act);
+    if (event.kind === "crash" || event.kind === "start")
+      reader.events.push({ kind: event.kind, node: event.node });
+    const applied = event.kind === "decide" ? lens.applied(event.decision) : undefined;
+    if (event.kind === "decide" && applied !== undefined) {
+      const decision = { slot: applied.slot, value: formatValue(applied.value, Infinity) };
+      reader.events.push({ kind: "decide", node: event.node, decision });
+    }
+  }
+  return reader.events;
+}
+
+/** What an act means on the sheet of one slot. A request for promises and a promise count in every slot. */
+export function actsInSlot(act: Act, slot: number): readonly SheetAct[] {
+  const { ballot } = act;
+  if (act.kind === "ask") return [{ kind: "ask", ballot }];
+  if (act.kind === "promise")
+    return [{ kind: "promise", ballot, last: act.votes.find((vote) => vote.slot === slot) ?? null }];
+  return act.kind === "announce" || act.slot !== slot ? [] : [act];
+}
+
+const keyOf = (node: NodeId, act: LogAct): string =>
+  `${node} ${defaultLabel(act.ballot)} ${"slot" in act ? act.slot : ""}`;
+
+class Reader {
+  readonly events: LogEvent[] = [];
+  readonly #lens: LogSheetLens<unknown, unknown>;
+  /** The latest request that each node has received in a ballot, and for a proposal in a slot. */
+  readonly #requests = new Map<string, LogAct>();
+  /** By ballot, the acceptors whose promises have arrived, and whether it has proposed in any slot. */
+  readonly #phaseOne = new Map<string, { promisers: Set<NodeId>; hasProposed: boolean }>();
+  /** The copies of a broadcast count once. */
+  #latest = "";
+
+  constructor(lens: LogSheetLens<unknown, unknown>) {
+    this.#lens = lens;
+  }
+
+  send(node: NodeId, given: LogAct): void {
+    const act = this.#completed(node, given);
+    const key = JSON.stringify([node, act]);
+    if (act === undefined || key === this.#latest) return;
+    this.events.push({ kind: "send", node, message: act });
+    if (act.kind === "propose") this.#phaseOneOf(act).hasProposed = true;
+    if (this.#lens.isOwnReplySilent && !this.#requests.has(keyOf(node, act))) this.#replyToSelf(node, act);
+    this.#latest = key;
+  }
+
+  deliver(from: NodeId, node: NodeId, act: LogAct): void {
+    this.#latest = "";
+    if (act.kind === "ask" || act.kind === "propose") this.#requests.set(keyOf(node, act), act);
+    if (act.kind !== "promise") return;
+    const { promisers, hasProposed } = this.#phaseOneOf(act);
+    const quorum = [...promisers].sort((a, b) => a - b);
+    if (hasProposed && this.#lens.isChosenBy(quorum, act.ballot)) return;
+    promisers.add(from);
+    this.events.push({ kind: "deliver", node, from, message: this.#completed(from, act)! });
+  }
+
+  #replyToSelf(node: NodeId, act: Act): void {
+    if (!this.#lens.voters.includes(node) || (act.kind !== "ask" && act.kind !== "propose")) return;
+    const { ballot } = act;
+    const reply: LogAct =
+      act.kind === "ask" ? { kind: "promise", ballot, votes: this.#votesOf(node) } : { ...act, kind: "vote" };
+    this.deliver(node, node, act);
+    this.send(node, reply);
+    this.deliver(node, node, reply);
+  }
+
+  /** The highest comes first. */
+  #votesOf(voter: NodeId): readonly Vote[] {
+    return this.events
+      .flatMap((event) =>
+        event.kind === "send" && event.node === voter && event.message.kind === "vote" ? event.message : [],
+      )
+      .sort((a, b) => compareSheetBallots(b.ballot, a.ballot));
+  }
+
+  /** Undefined for a vote whose value is unknown, because the run does not show its request. */
+  #completed(node: NodeId, act: LogAct): Act | undefined {
+    const request = this.#requests.get(keyOf(node, act));
+    if (act.kind === "promise")
+      return { ...act, first: act.first ?? (request?.kind === "ask" ? request.first : 0) };
+    if (act.kind !== "vote" || "value" in act) return act as Act;
+    return request?.kind === "propose" ? { ...act, value: request.value } : undefined;
+  }
+
+  #phaseOneOf({ ballot }: LogAct): { promisers: Set<NodeId>; hasProposed: boolean } {
+    const label = defaultLabel(ballot);
+    if (!this.#phaseOne.has(label)) this.#phaseOne.set(label, { promisers: new Set(), hasProposed: false });
+    return this.#phaseOne.get(label)!;
+  }
+}

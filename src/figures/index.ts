@@ -123,6 +123,7 @@ export {
   type Listing,
   type Method,
   sheetAt,
+  storedSheets,
   type StoredSheets,
   type CodeLine,
   type Handling,

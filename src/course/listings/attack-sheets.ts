@@ -1,8 +1,8 @@
 /** The vote sheet after each step of a scripted run. */
 import type { Trace } from "../../engine/sim/index.ts";
-import { sameData, type SheetBallot, type SheetLens } from "../../protocols/core/index.ts";
+import type { SheetBallot, SheetLens } from "../../protocols/core/index.ts";
 import { isRecord } from "../../text/index.ts";
-import { formatValue, isBallot, type StoredSheets } from "../../figures/index.ts";
+import { formatValue, isBallot, storedSheets, type StoredSheets } from "../../figures/index.ts";
 import {
   compareSheetBallots,
   historyOf,
@@ -11,6 +11,7 @@ import {
   withColumn,
   type Column,
   type Sheet,
+  type Slot,
 } from "../../figures/sheet/index.ts";
 
 /** The events of one step. */
@@ -47,18 +48,14 @@ export function sheetsOf(
     const column = ballots.findIndex((ballot) => compareSheetBallots(ballot, place.ballot) === 0);
     return withBox(sheet, lens.voters.indexOf(place.voter), column, { isNew: true });
   };
-  const columns: Column[] = [];
-  function indexOf(whole: Column): number {
-    // Any other verdict assumes that the rules are kept.
-    const column: Column =
-      whole.verdict.kind === "chosen" ? whole : { ...whole, verdict: { kind: "withheld", values: [] } };
-    const index = columns.findIndex((other) => sameData(other, column));
-    return index === -1 ? columns.push(column) - 1 : index;
-  }
-  const frames = [{ from: 0, to: 0 }, ...steps]
-    .map(sheetAfter)
-    .map((sheet) => ({ rows: sheet.rows, columns: sheet.columns.map(indexOf) }));
-  return { columns, frames };
+  return storedSheets([{ from: 0, to: 0 }, ...steps].map(sheetAfter).map(withoutForecasts));
+}
+
+/** Any verdict but "chosen" assumes that the rules are kept. */
+function withoutForecasts(sheet: Sheet): Sheet {
+  const told = <T extends Column | Slot>(part: T): T =>
+    part.verdict.kind === "chosen" ? part : { ...part, verdict: { kind: "withheld", values: [] } };
+  return { ...sheet, columns: sheet.columns.map(told), ...(sheet.slots && { slots: sheet.slots.map(told) }) };
 }
 
 /** The decisions for which no quorum had voted when they were made. `at` is the position of the event. */

@@ -1,5 +1,6 @@
 /** The data with which the player shows an attack on a lesson's listing. */
-import type { Column, Row, Sheet } from "../sheet/sheet.ts";
+import { sameData } from "../../protocols/core/index.ts";
+import type { Column, Sheet } from "../sheet/sheet.ts";
 
 export interface Listing {
   /** The methods that run in some step. */
@@ -40,10 +41,24 @@ export interface Handling {
 /** A step changes one column, so the frames refer to the distinct columns by index. */
 export interface StoredSheets {
   readonly columns: readonly Column[];
-  readonly frames: readonly { readonly rows: readonly Row[]; readonly columns: readonly number[] }[];
+  readonly frames: readonly (Omit<Sheet, "columns"> & { readonly columns: readonly number[] })[];
+}
+
+export function storedSheets(sheets: readonly Sheet[]): StoredSheets {
+  const columns: Column[] = [];
+  function indexOf(column: Column): number {
+    const index = columns.findIndex((other) => sameData(other, column));
+    return index === -1 ? columns.push(column) - 1 : index;
+  }
+  const frames = sheets.map(({ rows, slots, columns: own }) => ({
+    rows,
+    ...(slots && { slots }),
+    columns: own.map(indexOf),
+  }));
+  return { columns, frames };
 }
 
 export function sheetAt({ columns, frames }: StoredSheets, step: number): Sheet {
   const frame = frames[step]!;
-  return { rows: frame.rows, columns: frame.columns.map((index) => columns[index]!) };
+  return { ...frame, columns: frame.columns.map((index) => columns[index]!) };
 }

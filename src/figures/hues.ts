@@ -31,6 +31,31 @@ export function hueAmong(values: readonly string[], value: string | undefined): 
   return spareHue(index - owners.filter((owner) => owner !== -1 && owner < index).length);
 }
 
+/** What a leader proposes to fill a gap in a log. */
+export const noOp = "no-op";
+
+/** Two shades of grey. */
+export const [neutralHue, noOpHue] = [-2, -3];
+
+/** A log has more values than there are colours, and those that are left over are grey rather than mistaken for others. */
+export function hueInLog(values: readonly string[], value: string): number {
+  if (value === noOp) return noOpHue;
+  const hue = hueAmong(values, value);
+  return hue === -1 || hue >= palette ? neutralHue : hue;
+}
+
+/**
+ * Orders a log's values for `hueInLog`. The colours go to those that have a rival in their slot, and then to the latest.
+ *
+ * @param values in the order of their first appearance.
+ */
+export function inOrderOfHues(values: readonly string[], rivals: ReadonlySet<string>): readonly string[] {
+  const others = values.filter((value) => value !== noOp && pinnedHue(value) === -1);
+  const room = values.some((value) => pinnedHue(value) !== -1) ? palette - pinned.length : palette;
+  const coloured = others.toSorted((a, b) => Number(rivals.has(a)) - Number(rivals.has(b))).slice(-room);
+  return [...new Set([...others.filter((value) => coloured.includes(value)), ...values])];
+}
+
 export const colourIndex = (hue: number): number => hue % palette;
 
 /** When the colours repeat, each is paired with another shape. The pinned shapes stay with the pinned colours. */

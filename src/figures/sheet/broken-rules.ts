@@ -18,7 +18,7 @@ export const votesOf = ({ deeds }: Voter, column: number): readonly Deed[] =>
 /** The promise or vote that closed a box while it was still empty. */
 export function closerOf(voter: Voter, column: number, closes: History["closes"]): Deed | undefined {
   const [vote] = votesOf(voter, column);
-  return voter.deeds
+  return [...voter.deeds, ...(voter.elsewhere ?? [])]
     .filter(({ kind, at }) => (kind === "promise" || kind === "vote") && at < (vote?.at ?? Infinity))
     .find((deed) => (closes === "left" ? deed.column > column : closes === "row" && deed.kind === "vote"));
 }

@@ -6,7 +6,8 @@ import { layOutSheet } from "./layout.ts";
 import { legendOf } from "./legend.ts";
 import { sheetStyle } from "./marks.ts";
 import type { Sheet } from "./sheet.ts";
-import { drawTable, heightOf, type Scene } from "./table.ts";
+import type { Scene } from "./columns.ts";
+import { drawTable, heightOf } from "./table.ts";
 import { describeBrokenRules } from "./words.ts";
 
 export interface SheetLook extends Pick<Scene, "values"> {

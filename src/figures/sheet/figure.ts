@@ -1,5 +1,12 @@
 import type { Trace } from "../../engine/sim/index.ts";
-import type { ProtocolTypes, QuorumSystem, SheetBallot, Time } from "../../protocols/core/index.ts";
+import type {
+  LogSheetLens,
+  ProtocolTypes,
+  QuorumSystem,
+  SheetBallot,
+  SheetLens,
+  Time,
+} from "../../protocols/core/index.ts";
 import { formatList } from "../../text/index.ts";
 import type { SheetFigure } from "../figure.ts";
 import { displayable } from "../mime.ts";
@@ -8,6 +15,9 @@ import { valueIn } from "../words.ts";
 import { drawSheet } from "./draw.ts";
 import { historyOf, type History } from "./history.ts";
 import { lensFor } from "./lens.ts";
+import { beginsWithVotes, logEventsIn, valuesIn } from "./log-events.ts";
+import { logLensFor } from "./log-lens.ts";
+import { readLog } from "./log.ts";
 import { observersSheet } from "./observer.ts";
 import { proposersSheet } from "./proposer.ts";
 import { distinct, withBox, type Sheet } from "./sheet.ts";
@@ -22,9 +32,11 @@ export interface VoteSheetOptions {
   readonly until?: Time;
   /** The quorums of your own Paxos. Default: the majorities of the nodes that are sent a *prepare* or an *accept*. */
   readonly quorums?: QuorumSystem;
-  /** Other names for ballots, as in a proof: `{ "1:0": "b" }`. The other options still use the original labels. */
+  /** The first and the last slot of a log that are drawn. Default: all, and the first unused one. */
+  readonly slots?: { readonly from?: number; readonly to?: number };
+  /** Other names for ballots, as in a proof: `{ "1:0": "b" }`. The other options still use the original labels. Not for a log. */
   readonly labels?: Readonly<Record<string, string>>;
-  /** Boxes to point out, each with a few words. */
+  /** Boxes to point out, each with a few words. Not for a log. */
   readonly rings?: readonly { readonly acceptor: string; readonly ballot: string; readonly text: string }[];
 }
 
@@ -32,7 +44,7 @@ export interface VoteSheetOptions {
 interface Translation<Message> {
   /**
    * For a Paxos with other names of messages or fields: returns the standard form of a message, or undefined if the sheet should
-   * leave it out.
+   * leave it out. The run is then drawn as a single decision.
    */
   readonly translate?: (message: Message) =>
     | { readonly kind: "prepare"; readonly ballot: SheetBallot }
@@ -53,7 +65,10 @@ const maxAcceptors = 15;
  * messages, so it also draws your own Paxos. If its messages are not *prepare*, *promise*, *accept* and *accepted* with the
  * usual fields, pass `translate`.
  *
- * @throws RangeError if the messages cannot be read, or there are more than 15 acceptors or 100 ballots.
+ * A replicated log gets one such table for each slot, which also shows who has applied it. The run must be one of `multiPaxos`
+ * with fixed members, or have the messages of the class in lesson 05.
+ *
+ * @throws RangeError if the messages cannot be read, or there are more than 15 acceptors, 100 ballots or 200 slots.
  * @example
  * show(voteSheet(run.trace, { seenBy: "1:1" }));
  */
@@ -61,16 +76,82 @@ export function voteSheet<V extends ProtocolTypes>(
   trace: Trace<V>,
   options: VoteSheetOptions & Translation<V["message"]> = {},
 ): SheetFigure {
-  const { seenBy, until = Infinity, quorums, translate, labels = {}, rings = [] } = options;
+  const { seenBy, until = Infinity, quorums, translate } = options;
   const events = trace.events.filter(({ at }) => at <= until);
-  const lens = lensFor(trace, { quorums, translate, events });
-  if (lens.voters.length > maxAcceptors)
+  const logLens = translate === undefined ? logLensFor(trace, quorums) : undefined;
+  const { sheet, values, proposer } =
+    logLens === undefined
+      ? readDecision(trace, events, withFewVoters(lensFor(trace, { quorums, translate, events })), options)
+      : readSlots(trace, events, withFewVoters(logLens), options);
+  const {
+    title = seenBy === undefined
+      ? "The votes"
+      : `What the promises for ${seenBy} tell ${proposer ?? "its proposer"}`,
+  } = options;
+  const lines = describeSheet(sheet);
+  const alt = `A vote sheet. ${lines.join(" ")}`;
+  const draw = (width: number): string => drawSheet(sheet, { title, alt, width, values });
+  return displayable({ kind: "sheet", title, alt, svg: draw(780), text: [title, ...lines].join("\n") }, () =>
+    draw(narrowWidth),
+  );
+}
+
+function withFewVoters<Lens extends Pick<SheetLens<unknown>, "voters">>(lens: Lens): Lens {
+  if (lens.voters.length <= maxAcceptors) return lens;
+  throw new RangeError(
+    `voteSheet: a sheet has room for ${maxAcceptors} acceptors, but this run has ${lens.voters.length}.`,
+  );
+}
+
+interface Reading {
+  readonly sheet: Sheet;
+  readonly values: readonly string[];
+  /** The name of the node whose view it is. */
+  readonly proposer: string | null | undefined;
+}
+
+const noBallot = "voteSheet: no ballot has begun in this part of the run.";
+
+function readSlots(
+  trace: Trace,
+  events: Trace["events"],
+  lens: LogSheetLens<unknown, unknown>,
+  options: VoteSheetOptions,
+): Reading {
+  const { seenBy, slots: { from, to } = {} } = options;
+  const unfit = (["labels", "rings"] as const).find((option) => options[option] !== undefined);
+  if (unfit !== undefined)
+    throw new RangeError(`voteSheet: "${unfit}" is for a single decision, but this run is one of a log.`);
+  if (![from, to].every((slot) => slot === undefined || Number.isInteger(slot)))
+    throw new RangeError('voteSheet: "from" and "to" in "slots" must be whole numbers.');
+  if (events.some((event) => event.kind === "send" && lens.changesMembers?.(event.message)))
     throw new RangeError(
-      `voteSheet: a sheet has room for ${maxAcceptors} acceptors, but this run has ${lens.voters.length}.`,
+      'voteSheet: the members change in this run. End it earlier with "until", or draw it with logFigure.',
     );
+  const whole = logEventsIn(trace, lens);
+  if (beginsWithVotes(whole))
+    throw new RangeError(
+      "voteSheet: this run begins with votes that none of its messages cast. Draw it with logFigure.",
+    );
+  const { sheet } = readLog({ names: trace.names, events }, lens, { seenBy, from, to });
+  if (sheet.slots!.length === 0)
+    throw new RangeError('voteSheet: this sheet has none of the slots that "slots" selects.');
+  if (sheet.columns.length === 0) throw new RangeError(noBallot);
+  // The whole run decides the colours, so that a value has the same one in all of its figures.
+  return { sheet, values: valuesIn(whole), proposer: sheet.columns.at(-1)!.owner };
+}
+
+function readDecision(
+  trace: Trace,
+  events: Trace["events"],
+  lens: SheetLens<unknown>,
+  options: VoteSheetOptions,
+): Reading {
+  const { seenBy, slots, labels = {}, rings = [] } = options;
+  if (slots !== undefined)
+    throw new RangeError('voteSheet: "slots" is for a log, but this run is one of a single decision.');
   const history = historyOf({ names: trace.names, events }, lens);
-  if (history.heads.length === 0)
-    throw new RangeError("voteSheet: no ballot has begun in this part of the run.");
+  if (history.heads.length === 0) throw new RangeError(noBallot);
   const own = seenBy === undefined ? null : columnLabelled(seenBy, history);
   const names = new Map(
     Object.entries(labels).map(([label, name]) => [columnLabelled(label, history), name]),
@@ -86,22 +167,12 @@ export function voteSheet<V extends ProtocolTypes>(
     rings,
     history,
   );
-  const {
-    title = own === null
-      ? "The votes"
-      : `What the promises for ${seenBy} tell ${history.heads[own]!.owner ?? "its proposer"}`,
-  } = options;
   // Sorting gives a value the same colour in all runs that have the same requests.
   const requested = trace.events.flatMap((event) =>
     event.kind === "request" ? (valueIn(event.request) ?? []) : [],
   );
   const values = distinct([...requested.sort(), ...history.values]);
-  const lines = describeSheet(sheet);
-  const alt = `A vote sheet. ${lines.join(" ")}`;
-  const draw = (width: number): string => drawSheet(sheet, { title, alt, width, values });
-  return displayable({ kind: "sheet", title, alt, svg: draw(780), text: [title, ...lines].join("\n") }, () =>
-    draw(narrowWidth),
-  );
+  return { sheet, values, proposer: history.heads[own ?? -1]?.owner };
 }
 
 function withRings(sheet: Sheet, rings: NonNullable<VoteSheetOptions["rings"]>, history: History): Sheet {

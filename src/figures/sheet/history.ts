@@ -63,6 +63,8 @@ export interface History extends Required<Pick<SheetLens<unknown>, "closes" | "i
   readonly rows: readonly (Row & {
     readonly deeds: readonly Deed[];
     readonly restartsAt: readonly number[];
+    /** In a log, its promises and votes that say nothing of this slot, and still close its boxes. */
+    readonly elsewhere?: readonly Deed[];
   })[];
 }
 

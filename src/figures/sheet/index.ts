@@ -11,11 +11,21 @@ export {
 } from "./history.ts";
 export { boxHeights, layOutSheet } from "./layout.ts";
 export { legendOf } from "./legend.ts";
+export { listedLogLens } from "./log-lens.ts";
 export { readLog, type LogPlace, type LogView } from "./log.ts";
 export { sheetStyle } from "./marks.ts";
 export { observersSheet } from "./observer.ts";
 export { proposersSheet } from "./proposer.ts";
-export { distinct, withBox, withColumn, type Box, type Column, type Ring, type Sheet, type Slot } from "./sheet.ts";
+export {
+  distinct,
+  withBox,
+  withColumn,
+  type Box,
+  type Column,
+  type Ring,
+  type Sheet,
+  type Slot,
+} from "./sheet.ts";
 export { drawTable, heightOf } from "./table.ts";
 export { sheetText } from "./text.ts";
 export { drawThumbnail } from "./thumbnail.ts";

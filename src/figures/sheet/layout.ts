@@ -1,10 +1,12 @@
-import { fitText, textWidth } from "../space-time/svg.ts";
+import { fitText, textWidth, wrapText } from "../space-time/svg.ts";
 import type { Frame } from "./marks.ts";
-import type { Column, Sheet } from "./sheet.ts";
+import { columnsIn, isProposersView, type Column, type Sheet, type Slot } from "./sheet.ts";
+import { describeFaultsInLog } from "./words.ts";
 
 /** Where the boxes of a sheet go, in pixels. */
 export interface SheetLayout {
   readonly width: number;
+  readonly height: number;
   /** Where the names begin. */
   readonly inset: number;
   /** The indices of the columns that are drawn. */
@@ -16,11 +18,31 @@ export interface SheetLayout {
   readonly gap: number;
   /** Whether the columns are too narrow for words, so that values are drawn as shapes alone. */
   readonly isTight: boolean;
+  /** Whether the columns of a log are too narrow for both a value's word and its shape. */
+  readonly isNarrow?: boolean;
+  /** The slots of a log wrap like lines of music. */
+  readonly lines?: readonly Line[];
+  /** The sentences about a log's red marks, wrapped to stand below its last line. */
+  readonly notes?: readonly string[];
   readonly x: (column: number) => number;
-  /** Measured from the top of the columns' heads. With the number of rows, it gives the top of the feet. */
+  /** Measured from the top of the columns' heads in their line. With the number of rows, it gives the top of the feet. */
   readonly y: (row: number) => number;
   /** The box of a row in a column, or the column's head if the row is null. */
   readonly frameOf: (row: number | null, column: number) => Frame;
+}
+
+export interface Line {
+  /** The top of its columns' heads. */
+  readonly top: number;
+  readonly panels: readonly Panel[];
+}
+
+/** A slot's columns, and after them a narrow one for what the nodes have applied. */
+export interface Panel {
+  readonly slot: Slot;
+  readonly shown: readonly number[];
+  readonly x: number;
+  readonly width: number;
 }
 
 const margin = 16;
@@ -28,22 +50,23 @@ const margin = 16;
 export const boxHeights = { read: 35, tapped: 46 } as const;
 export const footHeight = 48;
 const [minPitch, maxPitch, rowGap] = [44, 190, 9] as const;
+export const [appliedWidth, noteHeight] = [26, 16];
+const [slotTitleHeight, slotFootHeight, slotGap, maxNotes] = [30, 56, 12, 4];
 
 /** @param isLive whether the sheet is being played on. Its boxes then stay in place whatever marks appear, and it has no title. */
 export function layOutSheet(
-  { rows, columns }: Sheet,
+  sheet: Sheet,
   maxWidth: number,
   isLive = false,
   boxHeight: number = boxHeights.read,
 ): SheetLayout {
+  const { rows, columns } = sheet;
   const names = rows.map(({ name }) => fitText(name, 14, maxWidth / 4.5));
   const inset = isLive ? 2 : margin;
   const left = inset + 6 + Math.max(textWidth("restarted", 11), ...names.map((name) => textWidth(name, 14)));
   const room = maxWidth - left - margin / 2;
-  const shown = [...columns.keys()]
-    .sort((a, b) => interestOf(columns, b) - interestOf(columns, a) || b - a)
-    .slice(0, Math.floor(room / minPitch))
-    .sort((a, b) => a - b);
+  if (sheet.slots !== undefined) return layOutLog(sheet, { names, inset, boxHeight, left, room, isLive });
+  const shown = mostInteresting([...columns.keys()], columns, Math.floor(room / minPitch));
   const pitch = Math.min(maxPitch, room / shown.length);
   const gap = pitch < 110 ? 12 : 20;
   const headHeight = isLive || columns.some(({ fault, status }) => fault ?? status) ? 68 : 56;
@@ -54,6 +77,7 @@ export function layOutSheet(
       maxWidth,
       Math.max(isLive ? 0 : 520, Math.ceil(left + shown.length * pitch + margin / 2)),
     ),
+    height: y(rows.length) + footHeight,
     inset,
     shown,
     names,
@@ -71,10 +95,115 @@ export function layOutSheet(
   };
 }
 
+interface Page extends Pick<SheetLayout, "names" | "inset" | "boxHeight"> {
+  /** Where the columns begin, and how much room they have. */
+  readonly left: number;
+  readonly room: number;
+  readonly isLive: boolean;
+}
+
+function layOutLog(sheet: Sheet, page: Page): SheetLayout {
+  const { names, inset, boxHeight, left, room, isLive } = page;
+  const { rows, columns } = sheet;
+  const { pitch, wrapped } = wrapSlots(sheet, page);
+  const gap = pitch < 110 ? 10 : 16;
+  const headHeight = isLive || columns.some(({ fault, status }) => fault ?? status === "crashed") ? 68 : 56;
+  const y = (row: number): number => headHeight + row * (boxHeight + rowGap);
+  const lineHeight = slotTitleHeight + y(rows.length) + slotFootHeight;
+  const lines = wrapped.map((panels, nth) => ({ top: slotTitleHeight + nth * lineHeight, panels }));
+  const corners = new Map(
+    lines.flatMap(({ top, panels }) =>
+      panels.flatMap(({ x, shown }) =>
+        shown.map((column, nth) => [column, { x: x + nth * pitch + gap / 2, top }] as const),
+      ),
+    ),
+  );
+  const right = Math.max(left, ...wrapped.flat().map(({ x, width }) => x + width));
+  const width = Math.min(left + room, Math.max(isLive ? 0 : 520, Math.ceil(right))) + margin / 2;
+  const faults = describeFaultsInLog(sheet);
+  const notes = [...faults.slice(0, maxNotes), ...(faults.length > maxNotes ? ["…"] : [])].flatMap(
+    (sentence) => wrapText(sentence, 12, width - 2 * inset),
+  );
+  const x = (column: number): number => corners.get(column)?.x ?? -pitch;
+  return {
+    ...{ width, inset, names, boxHeight, gap, lines, notes, x, y },
+    height: lines.length * lineHeight + notes.length * noteHeight + 4,
+    shown: [...corners.keys()],
+    boxWidth: pitch - gap,
+    isTight: false,
+    isNarrow: pitch < Math.max(110, wordsWidthIn(sheet, isLive, 14) + 50),
+    frameOf: (row, column) => ({
+      x: x(column),
+      y: (corners.get(column)?.top ?? 0) + (row === null ? 4 : y(row)),
+      width: pitch - gap,
+      height: row === null ? 52 : boxHeight,
+    }),
+  };
+}
+
+/** The width of the longest value. A live sheet assumes one, so that a new value moves nothing. */
+const wordsWidthIn = ({ columns }: Sheet, isLive: boolean, size: number): number =>
+  Math.max(
+    0,
+    ...(isLive ? ["pay 150"] : columns.flatMap(({ proposed }) => proposed)).map((value) =>
+      textWidth(value, size),
+    ),
+  );
+
+/** Fills each line with as many slots as stay legible, and then widens all columns alike. */
+function wrapSlots(sheet: Sheet, { left, room, isLive, boxHeight }: Page) {
+  const isLeaders = isProposersView(sheet);
+  // A leader's view needs room for arrows, and a game for the words on its buttons.
+  const padding = boxHeight === boxHeights.tapped ? 46 : isLeaders ? 34 : 18;
+  const least = padding + Math.min(110, Math.max(43, wordsWidthIn(sheet, isLive, 11)));
+  const sized = sheet.slots!.map((slot) => {
+    const shown = mostInteresting(
+      columnsIn(slot, sheet),
+      sheet.columns,
+      Math.floor((room - appliedWidth) / 52),
+    );
+    // A single column is too narrow for the slot's title and verdict, even if nothing is applied.
+    return {
+      slot,
+      shown,
+      count: Math.max(1, shown.length),
+      extra: isLeaders && shown.length > 1 ? 0 : appliedWidth,
+    };
+  });
+  const widestIn = (line: typeof sized): number =>
+    line.reduce((rest, { extra }) => rest - extra - slotGap, room + slotGap) /
+    line.reduce((sum, { count }) => sum + count, 0);
+  const lines: (typeof sized)[] = [];
+  for (const slot of sized) {
+    if (lines.length > 0 && widestIn([...lines.at(-1)!, slot]) >= least) lines.at(-1)!.push(slot);
+    else lines.push([slot]);
+  }
+  const pitch = Math.min(160, ...lines.map(widestIn));
+  const wrapped = lines.map((line) => {
+    let next = left;
+    return line.map(({ slot, shown, count, extra }): Panel => {
+      const panel = { slot, shown, x: next, width: count * pitch + extra };
+      next += panel.width + slotGap;
+      return panel;
+    });
+  });
+  return { pitch, wrapped };
+}
+
 /** If not all columns fit, the oldest without a vote are left out first. */
-function interestOf(columns: readonly Column[], index: number): number {
-  const { verdict, boxes, falseDecision } = columns[index]!;
-  const isBroken = [columns[index]!, ...boxes].some(({ fault, ring }) => fault ?? ring?.isWarning);
-  if (index === columns.length - 1 || verdict.kind === "chosen" || isBroken || falseDecision) return 2;
-  return boxes.some(({ votes }) => votes.length > 0) ? 1 : 0;
+function mostInteresting(
+  indices: readonly number[],
+  columns: readonly Column[],
+  count: number,
+): readonly number[] {
+  const interestOf = (index: number): number => {
+    const { verdict, boxes, falseDecision } = columns[index]!;
+    const isBroken = [columns[index]!, ...boxes].some(({ fault, ring }) => fault ?? ring?.isWarning);
+    if (index === indices.at(-1) || verdict.kind === "chosen" || isBroken || falseDecision) return 2;
+    return boxes.some(({ votes }) => votes.length > 0) ? 1 : 0;
+  };
+  return indices
+    .toSorted((a, b) => interestOf(b) - interestOf(a) || b - a)
+    .slice(0, count)
+    .sort((a, b) => a - b);
 }

@@ -1,8 +1,9 @@
-import { hueAmong } from "../hues.ts";
+import { hueAmong, neutralHue } from "../hues.ts";
 import type { LegendEntry } from "../space-time/canvas.ts";
 import { fitText, group } from "../space-time/svg.ts";
-import { around, arrow, bar, centred, hatching, rect, shape } from "./marks.ts";
-import type { Scene } from "./table.ts";
+import { around, arrow, bar, centred, hatching, rect, shape, tick } from "./marks.ts";
+import type { Scene } from "./columns.ts";
+import { isPromiseDrawn } from "./sheet.ts";
 import { termsOf } from "./words.ts";
 
 /**
@@ -12,7 +13,10 @@ import { termsOf } from "./words.ts";
 export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = false): readonly LegendEntry[] {
   const columns = shown.map((column) => sheet.columns[column]!);
   const boxes = columns.flatMap((column) => column.boxes);
-  const promises = boxes.flatMap(({ promise }) => promise ?? []);
+  const promises = columns.flatMap((column) =>
+    column.boxes.flatMap((box) => (isPromiseDrawn(box, column, sheet) ? box.promise! : [])),
+  );
+  const applied = sheet.slots?.flatMap((slot) => slot.applied) ?? [];
   const votes = boxes.flatMap((box) => box.votes);
   const drawn = new Set([...columns.flatMap(({ proposed }) => proposed), ...votes]);
   const middle = { x: 20, y: 0 };
@@ -34,7 +38,11 @@ export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = fals
       hatching(around(middle, 32, 20)),
       isLive ? "may not vote here" : "closed",
     ],
-    [promises.some(({ isCounted }) => isCounted), bar(true, middle, 16), word],
+    [
+      promises.some(({ isCounted }) => isCounted) || sheet.rows.some(({ promised }) => promised),
+      bar(true, middle, 16),
+      sheet.slots === undefined ? word : "promise, for all slots",
+    ],
     [promises.some(({ isCounted }) => !isCounted), bar(false, middle, 16), `${word}, not heard in time`],
     [
       promises.some(({ isCounted, reports }) => isCounted && reports !== null),
@@ -45,6 +53,11 @@ export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = fals
       boxes.some(({ state }) => state === "unknown"),
       centred("soft", middle, 16, "?"),
       "unknown to the proposer",
+    ],
+    [
+      applied.some((one) => one?.isUnchosen),
+      group("breach", [rect("rim", around(middle, 24, 17), 6)]) + tick(neutralHue, middle),
+      "applied, but not chosen",
     ],
     [boxes.some(({ isNew }) => isNew), rect("cell latest", around(middle, 26, 16), 4), "latest move"],
   ];

@@ -1,7 +1,16 @@
 /** Turns a run of a log into one act for each event, and supplies what its messages only imply. */
-import type { LogAct, LogSheetLens, NodeId, SheetAct } from "../../protocols/core/index.ts";
+import {
+  groupedBy,
+  sameData,
+  type LogAct,
+  type LogSheetLens,
+  type NodeId,
+  type SheetAct,
+} from "../../protocols/core/index.ts";
+import { inOrderOfHues } from "../hues.ts";
 import { formatValue } from "../words.ts";
 import { compareSheetBallots, defaultLabel, type Log } from "./history.ts";
+import { distinct } from "./sheet.ts";
 
 /** Every promise has its `first`, and every vote its `value`. */
 export type Act = Required<LogAct>;
@@ -18,6 +27,7 @@ export type LogEvent = { readonly node: NodeId } & (
 export function logEventsIn({ events }: Log, lens: LogSheetLens<unknown, unknown>): readonly LogEvent[] {
   const reader = new Reader(lens);
   for (const event of events) {
+    if (event.kind !== "send") reader.beginStep();
     if (event.kind === "send") for (const act of lens.read(event.message)) reader.send(event.node, act);
     if (event.kind === "deliver")
       for (const act of lens.read(event.message)) reader.deliver(event.from, event.node, act);
@@ -32,13 +42,39 @@ export function logEventsIn({ events }: Log, lens: LogSheetLens<unknown, unknown
   return reader.events;
 }
 
-/** What an act means on the sheet of one slot. A request for promises and a promise count in every slot. */
+/** What an act means on the sheet of one slot. A promise tells its leader nothing below the first slot that it reports on. */
 export function actsInSlot(act: Act, slot: number): readonly SheetAct[] {
   const { ballot } = act;
   if (act.kind === "ask") return [{ kind: "ask", ballot }];
   if (act.kind === "promise")
-    return [{ kind: "promise", ballot, last: act.votes.find((vote) => vote.slot === slot) ?? null }];
+    return slot < act.first
+      ? []
+      : [{ kind: "promise", ballot, last: act.votes.find((vote) => vote.slot === slot) ?? null }];
   return act.kind === "announce" || act.slot !== slot ? [] : [act];
+}
+
+/** The values of a run, in the order of their hues. */
+export function valuesIn(events: readonly LogEvent[]): readonly string[] {
+  const entries = events.flatMap((event): readonly { readonly slot: number; readonly value: unknown }[] => {
+    if (event.kind !== "send") return event.kind === "decide" ? [event.decision] : [];
+    return event.message.kind === "promise"
+      ? event.message.votes
+      : "value" in event.message
+        ? [event.message]
+        : [];
+  });
+  const textsOf = (some: typeof entries) => distinct(some.map(({ value }) => formatValue(value, Infinity)));
+  const bySlot = [...groupedBy(entries, ({ slot }) => slot).values()].map(textsOf);
+  return inOrderOfHues(textsOf(entries), new Set(bySlot.filter((values) => values.length > 1).flat()));
+}
+
+/** Whether the nodes start with a log on their disks. A sheet would take what they apply from it for unchosen. */
+export function beginsWithVotes(events: readonly LogEvent[]): boolean {
+  const sent = events.flatMap((event) => (event.kind === "send" ? event.message : []));
+  const begun = new Set(sent.map(({ ballot }) => defaultLabel(ballot)));
+  const reported = sent.flatMap((act) => (act.kind === "promise" ? act.votes : []));
+  const first = events.find(({ kind }) => kind === "send" || kind === "decide");
+  return first?.kind === "decide" || reported.some(({ ballot }) => !begun.has(defaultLabel(ballot)));
 }
 
 const keyOf = (node: NodeId, act: LogAct): string =>
@@ -51,25 +87,27 @@ class Reader {
   readonly #requests = new Map<string, LogAct>();
   /** By ballot, the acceptors whose promises have arrived, and whether it has proposed in any slot. */
   readonly #phaseOne = new Map<string, { promisers: Set<NodeId>; hasProposed: boolean }>();
-  /** The copies of a broadcast count once. */
-  #latest = "";
+  /** What has been sent in this step, since the copies of a broadcast count once. */
+  #sent: (readonly [NodeId, Act])[] = [];
 
   constructor(lens: LogSheetLens<unknown, unknown>) {
     this.#lens = lens;
   }
 
+  beginStep(): void {
+    this.#sent = [];
+  }
+
   send(node: NodeId, given: LogAct): void {
     const act = this.#completed(node, given);
-    const key = JSON.stringify([node, act]);
-    if (act === undefined || key === this.#latest) return;
+    if (act === undefined || this.#sent.some((other) => sameData(other, [node, act]))) return;
+    this.#sent.push([node, act]);
     this.events.push({ kind: "send", node, message: act });
     if (act.kind === "propose") this.#phaseOneOf(act).hasProposed = true;
     if (this.#lens.isOwnReplySilent && !this.#requests.has(keyOf(node, act))) this.#replyToSelf(node, act);
-    this.#latest = key;
   }
 
   deliver(from: NodeId, node: NodeId, act: LogAct): void {
-    this.#latest = "";
     if (act.kind === "ask" || act.kind === "propose") this.#requests.set(keyOf(node, act), act);
     if (act.kind !== "promise") return;
     const { promisers, hasProposed } = this.#phaseOneOf(act);
@@ -102,7 +140,7 @@ class Reader {
   #completed(node: NodeId, act: LogAct): Act | undefined {
     const request = this.#requests.get(keyOf(node, act));
     if (act.kind === "promise")
-      return { ...act, first: act.first ?? (request?.kind === "ask" ? request.first : 0) };
+      return { ...act, first: Math.max(act.first ?? 0, request?.kind === "ask" ? request.first : 0) };
     if (act.kind !== "vote" || "value" in act) return act as Act;
     return request?.kind === "propose" ? { ...act, value: request.value } : undefined;
   }

@@ -1,18 +1,18 @@
 /** A replicated log as one vote sheet for each slot. Each is read as a run of single-decree Paxos, with two more rules. */
 import type { LogSheetLens, SheetBallot } from "../../protocols/core/index.ts";
-import { compareSheetBallots, defaultLabel, historyOf, type History, type Log } from "./history.ts";
-import { actsInSlot, logEventsIn, type Act, type LogEvent } from "./log-events.ts";
+import { formatList } from "../../text/index.ts";
+import {
+  compareSheetBallots,
+  defaultLabel,
+  historyOf,
+  type Deed,
+  type History,
+  type Log,
+} from "./history.ts";
+import { actsInSlot, logEventsIn, valuesIn, type Act, type LogEvent } from "./log-events.ts";
 import { observersSheet } from "./observer.ts";
 import { proposersSheet } from "./proposer.ts";
-import {
-  distinct,
-  type Box,
-  type Column,
-  type Row,
-  type Sheet,
-  type Slot,
-  type SlotVerdict,
-} from "./sheet.ts";
+import { distinct, type Column, type Row, type Sheet, type Slot, type SlotVerdict } from "./sheet.ts";
 
 /** A column of a log's sheet. */
 export interface LogPlace {
@@ -34,12 +34,19 @@ export interface LogReading {
   readonly sheet: Sheet;
   /** One for each column of the sheet. */
   readonly places: readonly LogPlace[];
-  /** In the order in which they are first proposed. */
+  /** In the order of their hues. */
   readonly values: readonly string[];
 }
 
 /** The work grows with the square of this number. */
-export const maxSlots = 200;
+const maxSlots = 200;
+
+interface Run {
+  readonly names: readonly string[];
+  readonly events: readonly LogEvent[];
+  /** The acts that were sent, each with the position of its event. */
+  readonly sent: readonly (Act & { readonly node: number; readonly at: number })[];
+}
 
 /** The sheet of one slot, with a column for every ballot. */
 interface SlotSheet {
@@ -52,24 +59,27 @@ interface SlotSheet {
 export function readLog(log: Log, lens: LogSheetLens<unknown, unknown>, view: LogView = {}): LogReading {
   const { seenBy, from = 0, to = Infinity, places } = view;
   const events = logEventsIn(log, lens);
-  const [first, last] = seenBy === undefined ? [0, lastSlotIn(events)] : slotsReportedTo(seenBy, events);
-  const end = Math.max(last + 1, ...(places ?? []).map(({ slot }) => slot));
-  if (end - first > maxSlots)
-    throw new RangeError(
-      `A vote sheet has at most ${maxSlots} slots, but this run has ${end - first}. End it earlier with "until".`,
-    );
-  const all = Array.from({ length: end + 1 - first }, (_, nth): SlotSheet => {
-    const number = first + nth;
-    const reserved = (places ?? []).flatMap(({ slot, ballot }) => (slot === number ? ballot : []));
-    const history = historyIn(number, { names: log.names, events }, lens, reserved);
-    const own = history.heads.findIndex(({ label }) => label === seenBy);
-    const sheet = own === -1 ? observed(number, history, events) : proposersSheet(history, own);
-    return { number, history, sheet };
-  });
-  const shown = all.filter(
-    ({ number }) => from <= number && number <= to && (places?.some(({ slot }) => slot === number) ?? true),
+  const sent = events.flatMap((event, at) =>
+    event.kind === "send" ? { ...event.message, node: event.node, at } : [],
   );
-  const kept = shown.flatMap((slot) => columnsOf(slot, events, view).map((column) => ({ slot, column })));
+  const run: Run = { names: log.names, events, sent };
+  const [first, last] = seenBy === undefined ? [0, lastSlotIn(events)] : slotsReportedTo(seenBy, run);
+  const sheets = new Map<number, SlotSheet>();
+  const sheetIn = (number: number): SlotSheet =>
+    sheets.get(number) ?? sheets.set(number, readSlot(number, run, lens, view)).get(number)!;
+  const start = Math.max(first, from);
+  const end = Math.min(to, Math.max(last + 1, ...(places ?? []).map(({ slot }) => slot)));
+  if (end - start > maxSlots)
+    throw new RangeError(
+      `A vote sheet has at most ${maxSlots} slots, but this run has ${end - start}. Select some with "slots", or end it earlier with "until".`,
+    );
+  const shown = range(start, end)
+    .filter((number) => places?.some(({ slot }) => slot === number) ?? true)
+    .map(sheetIn);
+  const used = distinct(events.flatMap(slotsIn)).filter((number) => number >= start && number <= last);
+  const lastInUse =
+    used.sort((a, b) => b - a).find((number) => candidatesIn(sheetIn(number)) !== undefined) ?? -1;
+  const kept = shown.flatMap((slot) => columnsOf(slot, run, view).map((column) => ({ slot, column })));
   const columns = kept.map(({ slot, column }) => {
     const indexOf = (other: number): number =>
       kept.findIndex((one) => one.slot === slot && one.column === other);
@@ -78,12 +88,12 @@ export function readLog(log: Log, lens: LogSheetLens<unknown, unknown>, view: Lo
   const slots = shown.map((slot): Slot => ({
     number: slot.number,
     ...(slot.number === last + 1 && places === undefined && { isRest: true }),
-    verdict: verdictOf(slot, all),
+    verdict: verdictOf(slot, lastInUse),
     applied: lens.voters.map((node) => (seenBy === undefined ? appliedBy(node, slot, events) : null)),
   }));
-  const rows = all[0]!.sheet.rows.map((row, index): Row => {
+  const rows = sheetIn(first).sheet.rows.map((row, index): Row => {
     const promised =
-      seenBy === undefined ? promiseOf(lens.voters[index]!, events) : row.status ? undefined : seenBy;
+      seenBy === undefined ? promiseOf(lens.voters[index]!, run) : row.status ? undefined : seenBy;
     return { ...row, ...(promised !== undefined && { promised }) };
   });
   return {
@@ -92,59 +102,77 @@ export function readLog(log: Log, lens: LogSheetLens<unknown, unknown>, view: Lo
       slot: slot.number,
       ballot: slot.history.heads[column]!.ballot,
     })),
-    values: distinct(
-      all
-        .flatMap(({ history }) => history.deeds)
-        .sort((a, b) => a.at - b.at)
-        .flatMap(({ value, last: vote }) => value ?? vote?.value ?? []),
-    ),
+    values: valuesIn(events),
   };
 }
 
-const sentIn = (events: readonly LogEvent[]) =>
-  events.flatMap((event, at) => (event.kind === "send" ? { ...event.message, node: event.node, at } : []));
+const range = (first: number, last: number): readonly number[] =>
+  Array.from({ length: last + 1 - first }, (_, nth) => first + nth);
+
+/** The slots in which an event shows a value. */
+function slotsIn(event: LogEvent): readonly number[] {
+  if (event.kind !== "send") return event.kind === "decide" ? [event.decision.slot] : [];
+  const { message } = event;
+  return message.kind === "promise"
+    ? message.votes.map(({ slot }) => slot)
+    : "slot" in message
+      ? [message.slot]
+      : [];
+}
 
 const lastSlotIn = (events: readonly LogEvent[]): number =>
-  events.reduce((last, event) => {
-    const about = event.kind === "send" ? event.message : event.kind === "decide" ? event.decision : null;
-    return about !== null && "slot" in about ? Math.max(last, about.slot) : last;
-  }, -1);
+  events.flatMap(slotsIn).reduce((last, slot) => Math.max(last, slot), -1);
 
-/** The first slot that a leader has asked about, and the last in which it has heard of a vote. */
-function slotsReportedTo(label: string, events: readonly LogEvent[]): readonly [number, number] {
-  const asks = sentIn(events).flatMap((act) => (act.kind === "ask" ? act : []));
+/** The first slot on which all of a leader's promises report, and the last in which it has heard of a vote. */
+function slotsReportedTo(label: string, { events, sent }: Run): readonly [number, number] {
+  const asks = sent.flatMap((act) => (act.kind === "ask" ? act : []));
   const ask = asks.find(({ ballot }) => defaultLabel(ballot) === label);
   if (ask === undefined) {
     const labels = distinct(asks.map(({ ballot }) => `"${defaultLabel(ballot)}"`));
-    throw new RangeError(`There is no ballot "${label}". The run has ${labels.join(", ") || "none"}.`);
+    throw new RangeError(`There is no ballot "${label}". The run has ${formatList(labels) || "none"}.`);
   }
-  const reported = events.flatMap((event) =>
+  const promises = events.flatMap((event) =>
     event.kind === "deliver" &&
     event.message.kind === "promise" &&
     defaultLabel(event.message.ballot) === label
-      ? event.message.votes.map(({ slot }) => slot)
+      ? event.message
       : [],
   );
-  return [ask.first, Math.max(ask.first - 1, ...reported)];
+  const first = Math.max(ask.first, ...promises.map((promise) => promise.first));
+  return [
+    first,
+    promises.flatMap(({ votes }) => votes).reduce((last, { slot }) => Math.max(last, slot), first - 1),
+  ];
 }
 
-/** Below the first slot that it reports on, a promise closes boxes but tells its leader nothing. */
-const isSilentOn = (slot: number, act: Act): boolean => act.kind === "promise" && slot < act.first;
-
-function historyIn(
-  slot: number,
-  { names, events }: { readonly names: readonly string[]; readonly events: readonly LogEvent[] },
+function readSlot(
+  number: number,
+  run: Run,
   { voters, isChosenBy }: LogSheetLens<unknown, unknown>,
-  reserved: readonly SheetBallot[],
-): History {
-  const read = (act: unknown) => actsInSlot(act as Act, slot);
-  // A decision takes the place of such a delivery, so that every slot has the same positions of events.
-  const own = events.map((event) =>
-    event.kind === "deliver" && isSilentOn(slot, event.message)
-      ? ({ kind: "decide", node: event.node, decision: null } as const)
-      : event,
-  );
-  return historyOf({ names, events: own }, { voters, isChosenBy, read }, reserved);
+  { seenBy, places = [] }: LogView,
+): SlotSheet {
+  const reserved = places.flatMap(({ slot, ballot }) => (slot === number ? ballot : []));
+  const read = (act: unknown) => actsInSlot(act as Act, number);
+  const { heads, rows, ...rest } = historyOf(run, { voters, isChosenBy, read }, reserved);
+  const elsewhere = run.sent.flatMap((act): Deed | readonly Deed[] => {
+    if ((act.kind !== "promise" && act.kind !== "vote") || read(act).length > 0) return [];
+    const column = heads.findIndex(({ ballot }) => compareSheetBallots(ballot, act.ballot) === 0);
+    return { kind: act.kind, node: act.node, at: act.at, column, value: undefined, last: null };
+  });
+  const history: History = {
+    ...rest,
+    heads,
+    rows: rows.map((row, index) => ({
+      ...row,
+      elsewhere: elsewhere.filter(({ node }) => node === voters[index]),
+    })),
+  };
+  const own = heads.findIndex(({ label }) => label === seenBy);
+  return {
+    number,
+    history,
+    sheet: own === -1 ? observed(number, history, run) : proposersSheet(history, own),
+  };
 }
 
 const isChosenBefore = ({ heads, rows }: History, value: string, moment: number): boolean =>
@@ -164,27 +192,19 @@ const decisionsIn = (slot: number, node: number, events: readonly LogEvent[]) =>
   );
 
 /** The first new rule: a heartbeat says that its ballot's proposals below the commit index are chosen. */
-function observed(slot: number, history: History, events: readonly LogEvent[]): Sheet {
-  const [sheet, sent] = [observersSheet(history), sentIn(events)];
+function observed(slot: number, history: History, { events, sent }: Run): Sheet {
+  const sheet = observersSheet(history);
   const columns = sheet.columns.map((column, index): Column => {
-    const own = sent.filter(({ ballot }) => compareSheetBallots(ballot, history.heads[index]!.ballot) === 0);
-    const boxes = column.boxes.map((box, row): Box => {
-      const promises = history.rows[row]!.deeds.filter(
-        (deed) => deed.kind === "promise" && deed.column === index,
-      );
-      if (!own.some((act) => isSilentOn(slot, act) && promises.some(({ at }) => at === act.at))) return box;
-      const { promise: _, fault, ...rest } = box;
-      return fault === undefined || fault.kind === "hidden" ? rest : { ...rest, fault };
-    });
-    const early = own.find(
+    const first = sent.find(
       (act) =>
         act.kind === "announce" &&
         slot < act.commitIndex &&
-        column.proposed.some((value) => !isChosenBefore(history, value, act.at)),
+        compareSheetBallots(act.ballot, history.heads[index]!.ballot) === 0,
     );
-    if (early === undefined || column.fault !== undefined) return { ...column, boxes };
-    const applied = decisionsIn(slot, early.node, events).findLast(({ at }) => at < early.at)?.value ?? null;
-    return { ...column, boxes, fault: { kind: "announced", applied } };
+    if (first === undefined || column.fault !== undefined) return column;
+    if (column.proposed.every((value) => isChosenBefore(history, value, first.at))) return column;
+    const applied = decisionsIn(slot, first.node, events).findLast(({ at }) => at < first.at)?.value ?? null;
+    return { ...column, fault: { kind: "announced", applied } };
   });
   return { ...sheet, columns };
 }
@@ -201,8 +221,8 @@ function appliedBy(
   return decisions.length === 0 ? null : { value: decisions.at(-1)!.value };
 }
 
-function promiseOf(node: number, events: readonly LogEvent[]): string | undefined {
-  const [highest] = sentIn(events)
+function promiseOf(node: number, { sent }: Run): string | undefined {
+  const [highest] = sent
     .filter((act) => act.node === node && (act.kind === "promise" || act.kind === "vote"))
     .sort((a, b) => compareSheetBallots(b.ballot, a.ballot));
   return highest && defaultLabel(highest.ballot);
@@ -211,14 +231,15 @@ function promiseOf(node: number, events: readonly LogEvent[]): string | undefine
 const valuesWith = ({ sheet }: SlotSheet, kind: string): readonly (string | null)[] =>
   distinct(sheet.columns.flatMap(({ verdict }) => (verdict.kind === kind ? verdict.values : [])));
 
-function verdictOf(slot: SlotSheet, all: readonly SlotSheet[]): SlotVerdict {
-  const verdictIn = (one: SlotSheet): SlotVerdict | undefined =>
-    (["chosen", "maybe", "open"] as const)
-      .map((kind) => ({ kind, values: valuesWith(one, kind).filter((value) => value !== null) }))
-      .find(({ values }) => values.length > 0);
-  if (valuesWith(slot, "next").includes(null)) return { kind: "unknown", values: [] };
-  const holdsUp = all.some((later) => later.number > slot.number && verdictIn(later) !== undefined);
-  return verdictIn(slot) ?? { kind: holdsUp ? "gap" : "free", values: [] };
+const candidatesIn = (slot: SlotSheet): SlotVerdict | undefined =>
+  (["chosen", "maybe", "open"] as const)
+    .map((kind) => ({ kind, values: valuesWith(slot, kind).filter((value) => value !== null) }))
+    .find(({ values }) => values.length > 0);
+
+function verdictOf(slot: SlotSheet, lastInUse: number): SlotVerdict {
+  const next = valuesWith(slot, "next");
+  if (next.includes(null) || next.length > 1) return { kind: "unknown", values: [] };
+  return candidatesIn(slot) ?? { kind: slot.number < lastInUse ? "gap" : "free", values: [] };
 }
 
 /** The columns to which a column's marks refer. */
@@ -231,13 +252,13 @@ const citedBy = ({ fault, boxes }: Column): readonly number[] =>
  */
 function columnsOf(
   { number, history: { heads }, sheet: { columns } }: SlotSheet,
-  events: readonly LogEvent[],
+  { sent }: Run,
   { seenBy, places }: LogView,
 ): readonly number[] {
   const is = (column: number, ballot: SheetBallot): boolean =>
     compareSheetBallots(heads[column]!.ballot, ballot) === 0;
   const isAsked = (column: number): boolean =>
-    !sentIn(events).some((act) => act.kind === "ask" && is(column, act.ballot) && number < act.first);
+    !sent.some((act) => act.kind === "ask" && is(column, act.ballot) && number < act.first);
   const isWanted = (column: number): boolean =>
     places === undefined
       ? column >= columns.length - (seenBy === undefined ? 1 : 2) && (seenBy !== undefined || isAsked(column))

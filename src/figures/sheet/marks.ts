@@ -1,5 +1,5 @@
 /** The marks from which a sheet is drawn. Values differ in shape and word as well as in colour. */
-import { colourIndex, shapeIndex } from "../hues.ts";
+import { colourIndex, neutralHue, noOpHue, shapeIndex } from "../hues.ts";
 import { element, fitText, group, round, text, textWidth, type Point } from "../space-time/svg.ts";
 
 export interface Frame extends Point {
@@ -37,13 +37,18 @@ const shapes = [
   "M0 1.15 1.15-.95H-1.15Z",
 ];
 
-export const hueClass = (hue: number): string => `hue${colourIndex(hue)}`;
+const greys = new Map([
+  [neutralHue, { className: "neutral", d: "M-1 0-.5-.9H.5L1 0 .5.9H-.5Z" }],
+  [noOpHue, { className: "no-op", d: "M-1-.3H1V.3H-1Z" }],
+]);
+
+export const hueClass = (hue: number): string => greys.get(hue)?.className ?? `hue${colourIndex(hue)}`;
 
 export const shape = (hue: number, { x, y }: Point, radius: number): string =>
   element("path", {
     class: `shape ${hueClass(hue)}`,
     transform: `translate(${round(x)} ${round(y)}) scale(${radius})`,
-    d: shapes[shapeIndex(hue)],
+    d: greys.get(hue)?.d ?? shapes[shapeIndex(hue)],
   });
 
 /**
@@ -69,6 +74,24 @@ export function token(
     written("", { x: start + size, y: at.y + 0.35 * size }, size, words),
   ]);
 }
+
+/** In a narrow column of a log, a token keeps its word and drops its shape, since a few shapes cannot name all commands. */
+export const wordToken: typeof token = (kind, value, hue, at, room) => {
+  if (room < 32) return token(kind, value, hue, at, 0);
+  const size = textWidth(value, 12) + 8 <= room ? 12 : 11;
+  const words = fitText(value, size, room - 2);
+  return group(`${kind} ${hueClass(hue)}`, [
+    kind === "offer" ? "" : rect("lozenge", around(at, Math.min(room, textWidth(words, size) + 10), 22), 11),
+    centred("", at, size, words),
+  ]);
+};
+
+/** Says that a node has applied the value with this hue. */
+export const tick = (hue: number, { x, y }: Point): string =>
+  group(`cast ${hueClass(hue)}`, [
+    element("circle", { class: "lozenge", cx: x, cy: y, r: 8 }),
+    element("path", { class: "check", d: `M${round(x - 4)} ${round(y)}l3 3l5 -6` }),
+  ]);
 
 /** A pill without a value: a dashed one for a message on its way, or a solid one for a button. */
 export function wordPill(kind: "sent" | "begin", words: string, at: Point, room: number): string {
@@ -160,6 +183,11 @@ text{font-weight:600}.mid{text-anchor:middle}
 .ring{color:color-mix(in srgb,#8a4fd8 70%,var(--ink))}.breach,.ring.mistake{color:var(--fault)}
 .breach,.ring{fill:currentColor}.breach text,.ring text{fill:var(--paper)}
 .rim{fill:none;stroke:currentColor;stroke-width:3}
+.neutral,.no-op{color:var(--muted)}.cast.no-op .lozenge{fill:var(--faint)}
+.cast.no-op text,.cast.no-op .shape{fill:var(--ink)}
+.check{stroke:var(--paper);stroke-width:2}.no-op .check{stroke:var(--ink)}
+.standing .promise{stroke-width:2.5}.brace{stroke:var(--muted);stroke-width:1.5}.wrong{fill:var(--fault)}
+.hole{fill:var(--ink);fill-opacity:.06;stroke:var(--ink);stroke-width:2;stroke-dasharray:7 5}
 `
   .replaceAll("\n", "")
   .replaceAll(

@@ -135,6 +135,27 @@ export const votesIn = (boxes: readonly Box[]): readonly string[] =>
 export const hasVote = ({ votes }: Box, value: string | null): boolean =>
   value !== null && votes.includes(value);
 
+/** The indices of a slot's columns. */
+export const columnsIn = ({ number }: Slot, { columns }: Sheet): readonly number[] =>
+  columns.flatMap(({ slot }, index) => (slot === number ? index : []));
+
+export const isProposersView = ({ columns }: Sheet): boolean =>
+  columns.some(({ status }) => status === "asking");
+
+/** An observer of a log sees each promise once, beside its node's name, unless it explains a red mark or the latest move. */
+export function isPromiseDrawn(
+  { promise, isNew }: Box,
+  { slot, status }: Column,
+  { columns }: Sheet,
+): boolean {
+  if (promise === undefined) return false;
+  if (slot === undefined || status === "asking" || isNew) return true;
+  return columns.some(
+    (column) =>
+      column.slot === slot && [column, ...column.boxes].some(({ fault }) => fault && "column" in fault),
+  );
+}
+
 export const withColumn = (sheet: Sheet, column: number, change: Partial<Column>): Sheet => ({
   ...sheet,
   columns: sheet.columns.with(column, { ...sheet.columns[column]!, ...change }),

@@ -2,14 +2,31 @@
 import { formatCount } from "../../text/index.ts";
 import { tableText } from "../mime.ts";
 import { layOutSheet } from "./layout.ts";
-import type { Box, Column, Sheet } from "./sheet.ts";
-import { brokenRuleText, footOf } from "./words.ts";
+import type { Box, Column, Sheet, Slot } from "./sheet.ts";
+import { brokenRuleText, describeFaultsInLog, describeVerdict, footOf } from "./words.ts";
 
-/** The width in pixels of a picture that has room for five columns. */
-const width = 330;
+/** The width in pixels of a picture that has room for five columns, of one decision or of a slot. */
+const [width, logWidth] = [330, 400];
 
 export function sheetText(sheet: Sheet): readonly string[] {
-  const columns = layOutSheet(sheet, width).shown.map((index) => sheet.columns[index]!);
+  const { shown, lines } = layOutSheet(sheet, sheet.slots === undefined ? width : logWidth);
+  const tables =
+    lines === undefined
+      ? tableOf(shown, sheet)
+      : [
+          ...lines
+            .flatMap(({ panels }) => panels)
+            .flatMap(({ slot, shown: own }) => [describeVerdict(slot, sheet), ...tableOf(own, sheet, slot)]),
+          ...describeFaultsInLog(sheet),
+        ];
+  const omitted = sheet.columns.length - shown.length;
+  return [...tables, ...(omitted > 0 ? [`… and ${formatCount(omitted, "other ballot")}`] : [])];
+}
+
+function tableOf(shown: readonly number[], sheet: Sheet, slot?: Slot): readonly string[] {
+  const columns = shown.map((index) => sheet.columns[index]!);
+  const withApplied = (cells: readonly string[], last: string): readonly string[] =>
+    slot?.applied.some(Boolean) ? [...cells, last] : cells;
   const marked = (words: string, { fault, ring }: Box | Column): string => {
     const remark = ring?.text ?? (fault && brokenRuleText(fault, sheet));
     return remark === undefined ? words : `${words} ✗ ${remark}`;
@@ -20,13 +37,20 @@ export function sheetText(sheet: Sheet): readonly string[] {
     kind: "table",
     title: "",
     alt: "",
-    columns: ["ballot", ...columns.map(({ label }) => label)],
+    columns: withApplied(["ballot", ...columns.map(({ label }) => label)], "applied"),
     rows: [
-      ["proposal", ...columns.map((column) => marked(column.proposed.join(", ") || "·", column))],
-      ...sheet.rows.map(({ name }, row) => [name, ...columns.map(({ boxes }) => boxText(boxes[row]!))]),
-      ["", ...columns.map((column) => footOf(column, sheet).main)],
+      withApplied(
+        ["proposal", ...columns.map((column) => marked(column.proposed.join(", ") || "·", column))],
+        "",
+      ),
+      ...sheet.rows.map(({ name }, row) =>
+        withApplied(
+          [name, ...columns.map(({ boxes }) => boxText(boxes[row]!))],
+          slot?.applied[row]?.value ?? "·",
+        ),
+      ),
+      ...(slot === undefined ? [["", ...columns.map((column) => footOf(column, sheet).main)]] : []),
     ],
   });
-  const omitted = sheet.columns.length - columns.length;
-  return [...table.split("\n"), ...(omitted > 0 ? [`… and ${formatCount(omitted, "other ballot")}`] : [])];
+  return table.split("\n");
 }

@@ -1,7 +1,17 @@
 /** The words on a sheet, and the sheet in sentences for readers who cannot see it. */
 import { groupedBy } from "../../protocols/core/index.ts";
 import { capitalise, formatCount, formatList } from "../../text/index.ts";
-import type { Box, BrokenRuleInBox, Column, BrokenRuleInColumn, Sheet } from "./sheet.ts";
+import {
+  columnsIn,
+  isPromiseDrawn,
+  isProposersView,
+  type Box,
+  type BrokenRuleInBox,
+  type Column,
+  type BrokenRuleInColumn,
+  type Sheet,
+  type Slot,
+} from "./sheet.ts";
 
 const terms = {
   paxos: {
@@ -101,30 +111,122 @@ export function footOf({ verdict: { kind, values, because, needs }, boxes }: Col
   }
 }
 
-/** One line for each column, and one for the rows that have a status. */
+export const slotTitleOf = ({ number, isRest }: Slot): string =>
+  isRest ? `slots ${number}, ${number + 1}, …` : `slot ${number}`;
+
+/** What stands below a slot. A leader is also told what to propose there. */
+export function slotFootOf({ verdict: { kind, values } }: Slot, sheet: Sheet): Omit<Foot, "sign"> {
+  const isLeaders = isProposersView(sheet);
+  const detail = isLeaders ? `must propose ${values.join(" or ")}` : values.join(" or ");
+  switch (kind) {
+    case "chosen":
+      return values.length > 1
+        ? { main: "both chosen", detail: values.join(" and ") }
+        : { main: "chosen", detail };
+    case "open":
+      return { main: "can still win", detail };
+    case "maybe":
+      return { main: "may have won", detail };
+    case "gap":
+      return { main: "gap", detail: isLeaders ? "fill it with a no-op" : "blocks the log" };
+    case "free":
+      return { main: "free", detail: isLeaders ? "any value is safe" : "" };
+    case "unknown":
+      return { main: "must wait", detail: "for more promises" };
+    case "withheld":
+      return { main: "", detail: "" };
+  }
+}
+
+/** A sentence for each red mark of a log, whose columns have little room for words. */
+export const describeFaultsInLog = (sheet: Sheet): readonly string[] =>
+  sheet.slots!.flatMap((slot) => [
+    ...columnsIn(slot, sheet).flatMap((index) => {
+      const column = sheet.columns[index]!;
+      return [column, ...column.boxes].flatMap(({ fault }, nth) => {
+        if (fault === undefined) return [];
+        if (fault.kind === "announced") return describeAnnouncement(column, fault.applied);
+        const subject = nth === 0 ? "the proposal" : sheet.rows[nth - 1]!.name;
+        return `Slot ${slot.number}, ${subject} at ${column.label}: ${brokenRuleText(fault, sheet)}.`;
+      });
+    }),
+    ...[
+      ...groupedBy([...sheet.rows.keys()], (row) => slot.applied[row]?.isUnchosen && slot.applied[row].value),
+    ].flatMap(([value, rows]) =>
+      value === undefined
+        ? []
+        : `${namesOf(rows, sheet)} applied ${value} in slot ${slot.number}, where it had not been chosen.`,
+    ),
+  ]);
+
+function describeAnnouncement({ owner, label, slot, proposed }: Column, applied: string | null): string {
+  const [leader, value] = [owner ?? "The leader", formatList(proposed)];
+  return applied === null || proposed.includes(applied)
+    ? `${leader} announced slot ${slot} under ballot ${label} before ${value} was chosen.`
+    : `${leader} applied ${applied} in slot ${slot}, and then announced the slot under its old ballot ${label}, which had proposed ${value}.`;
+}
+
+const namesOf = (rows: readonly number[], sheet: Sheet): string =>
+  formatList(rows.map((row) => sheet.rows[row]!.name));
+
+/** One line for each column or slot, and one for the rows that have a status. */
 export function describeSheet(sheet: Sheet): readonly string[] {
   const statuses = sheet.rows.flatMap(({ name, status }) =>
     status === undefined ? [] : `${name} ${status === "silent" ? "is" : "has"} ${status}.`,
   );
+  const lines =
+    sheet.slots === undefined
+      ? sheet.columns.map((column) => describeColumn(column, sheet))
+      : [
+          ...describePromises(sheet),
+          ...sheet.slots.map((slot) => describeSlot(slot, sheet)),
+          ...describeFaultsInLog(sheet),
+        ];
+  return [...lines, ...(statuses.length === 0 ? [] : [statuses.join(" ")])];
+}
+
+const describePromises = (sheet: Sheet): readonly string[] =>
+  [...groupedBy([...sheet.rows.keys()], (row) => sheet.rows[row]!.promised)].flatMap(([label, rows]) =>
+    label === undefined ? [] : `${namesOf(rows, sheet)} promised ${label} for all slots.`,
+  );
+
+function describeSlot(slot: Slot, sheet: Sheet): string {
+  const appliers = groupedBy([...sheet.rows.keys()], (row) => slot.applied[row]?.value);
   return [
-    ...sheet.columns.map((column) => describeColumn(column, sheet)),
-    ...(statuses.length === 0 ? [] : [statuses.join(" ")]),
-  ];
+    `${describeVerdict(slot, sheet)}.`,
+    ...columnsIn(slot, sheet).map((index) => describeBoxes(sheet.columns[index]!, sheet)),
+    ...[...appliers].flatMap(([value, rows]) =>
+      value === undefined ? [] : `${namesOf(rows, sheet)} applied ${value}.`,
+    ),
+  ].join(" ");
+}
+
+export function describeVerdict(slot: Slot, sheet: Sheet): string {
+  const { main, detail } = slotFootOf(slot, sheet);
+  return `${capitalise(slotTitleOf(slot))}${main && `: ${main}`}${detail && ` (${detail})`}`;
+}
+
+function describeBoxes(column: Column, sheet: Sheet): string {
+  const groups = groupedBy([...sheet.rows.keys()], (row) => boxInWords(column.boxes[row]!, column, sheet));
+  const contents = [...groups].map(([words, rows]) => `${namesOf(rows, sheet)}: ${words}`);
+  return `${headInWords(column, sheet)}. ${contents.join("; ")}.`;
 }
 
 function describeColumn(column: Column, sheet: Sheet): string {
-  const groups = groupedBy([...sheet.rows.keys()], (row) => describeBox(column.boxes[row]!, sheet));
-  const contents = [...groups].map(
-    ([words, rows]) => `${formatList(rows.map((row) => sheet.rows[row]!.name))}: ${words}`,
-  );
   const verdict = describeFoot(column, sheet);
   return [
-    `${describeHead(column, sheet)}. ${contents.join("; ")}.${verdict && ` Verdict: ${verdict}.`}`,
+    `${describeBoxes(column, sheet)}${verdict && ` Verdict: ${verdict}.`}`,
     ...describeFalseDecision(column.falseDecision),
   ].join(" ");
 }
 
-export function describeHead(column: Column, sheet: Sheet): string {
+const inSlot = ({ slot }: Column, words: string): string =>
+  slot === undefined ? words : `Slot ${slot}: ${words}`;
+
+export const describeHead = (column: Column, sheet: Sheet): string =>
+  inSlot(column, headInWords(column, sheet));
+
+function headInWords(column: Column, sheet: Sheet): string {
   const { proposed, status } = column;
   const deeds = [
     ...(proposed.length === 0 ? [] : [`proposes ${formatList(proposed)}`]),
@@ -139,13 +241,22 @@ export function describeHead(column: Column, sheet: Sheet): string {
 }
 
 export function describeFoot(column: Column, sheet: Sheet): string {
+  const slot = sheet.slots?.find(({ number }) => number === column.slot);
+  if (slot !== undefined) return describeVerdict(slot, sheet);
   const { main, detail } = footOf(column, sheet);
   const joint = column.verdict.kind === "maybe" ? ", with " : detail.startsWith("which") ? ", " : " ";
   return [main, detail].filter(Boolean).join(joint);
 }
 
+/** @param box one of the sheet's own. */
 export function describeBox(box: Box, sheet: Sheet): string {
-  const { votes, state, promise, isRefused } = box;
+  const column = sheet.columns.find(({ boxes }) => boxes.includes(box))!;
+  return inSlot(column, boxInWords(box, column, sheet));
+}
+
+function boxInWords(box: Box, column: Column, sheet: Sheet): string {
+  const { votes, state, isRefused } = box;
+  const promise = isPromiseDrawn(box, column, sheet) ? box.promise : undefined;
   const source = sheet.columns[promise?.reports ?? -1];
   const reported = source === undefined ? "" : ` and reported ${source.label || "its vote"}`;
   const parts = [

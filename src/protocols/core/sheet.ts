@@ -29,7 +29,7 @@ export type LogAct = { readonly ballot: SheetBallot } & (
         readonly ballot: SheetBallot;
         readonly value: unknown;
       }[];
-      /** The first slot on which it reports, if that is not the one that was asked for. */
+      /** The first slot on which it reports, if that is later than the one that was asked for. */
       readonly first?: number;
     }
   | { readonly kind: "propose"; readonly slot: number; readonly value: unknown }
@@ -44,6 +44,8 @@ export interface LogSheetLens<Message, Decision> extends Pick<SheetLens<Message>
   readonly applied: (decision: Decision) => { readonly slot: number; readonly value: unknown } | undefined;
   /** Whether a leader promises its own ballot, and votes for its own proposals, without a message. */
   readonly isOwnReplySilent?: boolean;
+  /** Whether a message proposes other voters, which a sheet cannot show. */
+  readonly changesMembers?: (message: Message) => boolean;
 }
 
 export interface SheetLens<Message> {

@@ -10,6 +10,7 @@ export const multiPaxosSheet = <S, C, R>(
   voters: quorums.acceptors,
   isChosenBy: (voters) => quorums.isPhase2Quorum(voters),
   isOwnReplySilent: true,
+  changesMembers: (message) => message.kind === "accept" && message.value.kind === "reconfigure",
   read: (message) => actsIn(message, format),
   applied: (decision) =>
     decision.kind === "applied" ? { slot: decision.slot, value: format(decision.value) } : undefined,
@@ -23,7 +24,8 @@ function actsIn<S, C, R>(message: Message<S, C, R>, format: (value: Value<C>) =>
       return [{ kind: "ask", ballot, first: message.from }];
     case "promise": {
       const votes = message.accepted.map((vote) => ({ ...vote, value: format(vote.value) }));
-      return [{ kind, ballot, votes, ...(message.snapshot && { first: message.snapshot.next }) }];
+      // The entries below `chosenBelow` are results, which need not be the sender's own votes.
+      return [{ kind, ballot, votes, first: message.chosenBelow }];
     }
     case "accept":
       return [

@@ -126,7 +126,15 @@ function layOutLog(sheet: Sheet, page: Page): SheetLayout {
   );
   const x = (column: number): number => corners.get(column)?.x ?? -pitch;
   return {
-    ...{ width, inset, names, boxHeight, gap, lines, notes, x, y },
+    width,
+    inset,
+    names,
+    boxHeight,
+    gap,
+    lines,
+    notes,
+    x,
+    y,
     height: lines.length * lineHeight + notes.length * noteHeight + 4,
     shown: [...corners.keys()],
     boxWidth: pitch - gap,

@@ -109,7 +109,7 @@ export {
   type WardStep,
   withRandomDelays,
 } from "../course/scenarios/index.ts";
-export { Paxos, paxosRun } from "../course/listings/index.ts";
+export { MultiPaxos, Paxos, paxosRun } from "../course/listings/index.ts";
 export { committee } from "../protocols/core/index.ts";
 
 export * from "./compat/scenarios.ts";

@@ -38,6 +38,8 @@ export { type SingleDecreeBounds, singleDecreeModel } from "../protocols/single-
 export {
   durablePaxosHarness,
   fastPaxosHarness,
+  ledgerHarness,
+  multiPaxosHarness,
   paxosHarness,
   pbftHarness,
 } from "../course/listings/index.ts";

@@ -1,12 +1,13 @@
 /** The vote sheet after each step of a scripted run. */
 import type { Trace } from "../../engine/sim/index.ts";
-import type { SheetBallot, SheetLens } from "../../protocols/core/index.ts";
+import type { LogSheetLens, SheetBallot, SheetLens } from "../../protocols/core/index.ts";
 import { isRecord } from "../../text/index.ts";
 import { formatValue, isBallot, storedSheets, type StoredSheets } from "../../figures/index.ts";
 import {
   compareSheetBallots,
   historyOf,
   observersSheet,
+  readLog,
   withBox,
   withColumn,
   type Column,
@@ -47,6 +48,36 @@ export function sheetsOf(
     if (place === undefined || !lens.voters.includes(place.voter)) return sheet;
     const column = ballots.findIndex((ballot) => compareSheetBallots(ballot, place.ballot) === 0);
     return withBox(sheet, lens.voters.indexOf(place.voter), column, { isNew: true });
+  };
+  return storedSheets([{ from: 0, to: 0 }, ...steps].map(sheetAfter).map(withoutForecasts));
+}
+
+export function logSheetsOf(
+  { names, events }: Trace,
+  steps: readonly Span[],
+  lens: LogSheetLens<unknown, unknown>,
+): StoredSheets {
+  const whole = readLog({ names, events }, lens);
+  const rest = whole.sheet.slots!.find(({ isRest }) => isRest)!.number;
+  const places = whole.places.filter(({ slot }) => slot < Math.max(1, rest));
+  const sheetAfter = ({ from, to }: Span): Sheet => {
+    const { sheet, places: shown } = readLog({ names, events: events.slice(0, to) }, lens, { places });
+    // A step happens in the box of the vote that it sends or receives.
+    const [vote] = events
+      .slice(from, to)
+      .flatMap((event) =>
+        event.kind === "send" || event.kind === "deliver"
+          ? lens
+              .read(event.message)
+              .flatMap((act) =>
+                act.kind === "vote" ? { ...act, voter: "from" in event ? event.from : event.node } : [],
+              )
+          : [],
+      );
+    const column = shown.findIndex(
+      ({ slot, ballot }) => slot === vote?.slot && compareSheetBallots(ballot, vote.ballot) === 0,
+    );
+    return column === -1 ? sheet : withBox(sheet, lens.voters.indexOf(vote!.voter), column, { isNew: true });
   };
   return storedSheets([{ from: 0, to: 0 }, ...steps].map(sheetAfter).map(withoutForecasts));
 }

@@ -11,11 +11,11 @@ import {
   type Handling,
   type Listing,
   kindOf,
+  pictureIn,
 } from "../../figures/index.ts";
 import { counterexamplePlaybackOf } from "../../figures/player/index.ts";
 import { playIn } from "../../tools/verify/index.ts";
-import { lensOf } from "../../tools/board/index.ts";
-import { sheetsOf } from "./attack-sheets.ts";
+import { logSheetsOf, sheetsOf } from "./attack-sheets.ts";
 import type { ClassSource, ProcessClass } from "./class-source.ts";
 
 type V = ProtocolTypes;
@@ -68,9 +68,10 @@ export function playbackOfAttack(attack: Attack): Playback | null {
   const how = problemIn(proven) === problem ? "" : `: ${problemIn(proven)}`;
   const proofStep = proven.violation && `${capitalise(proven.violation.property)} fails${how}.`;
   const listing = { ...steps, ...(proofStep !== null && { proofStep }) };
-  const lens = lensOf(model);
-  if (lens === undefined) return { ...withoutIdleMessages(playback), listing };
-  return { ...withoutStage(playback), listing: { ...listing, sheets: sheetsOf(trace, spans, lens) } };
+  const { sheet, logSheet } = pictureIn(model.protocol.phrases ?? {}) ?? {};
+  const sheets = sheet ? sheetsOf(trace, spans, sheet) : logSheet && logSheetsOf(trace, spans, logSheet);
+  if (sheets === undefined) return { ...withoutIdleMessages(playback), listing };
+  return { ...withoutStage(playback), listing: { ...listing, sheets } };
 }
 
 /** A liar sends everything that it can, and the narration should mention only what arrives. */

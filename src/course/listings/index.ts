@@ -1,5 +1,6 @@
 import { fastPaxosChecks } from "./fast-paxos-checks.ts";
 import { harnessFor, type Harness } from "./harness.ts";
+import { ledgerChecks, multiPaxosChecks } from "./log-checks.ts";
 import { durablePaxosChecks, paxosChecks } from "./paxos-checks.ts";
 import { pbftChecks } from "./pbft-checks.ts";
 import type { Subject } from "./subject.ts";
@@ -21,6 +22,20 @@ export const durablePaxosHarness: Harness = /* @__PURE__ */ harnessFor({
   recorded: recorded["DurablePaxos"]!,
 });
 
+/** Checks and attacks the listing of lesson 05. */
+export const multiPaxosHarness: Harness = /* @__PURE__ */ harnessFor({
+  checksOf: multiPaxosChecks,
+  notChecked: "crashes.",
+  recorded: recorded["MultiPaxos"]!,
+});
+
+/** Checks and attacks the listing of lesson 05b. */
+export const ledgerHarness: Harness = /* @__PURE__ */ harnessFor({
+  checksOf: ledgerChecks,
+  notChecked: "needless elections, and which payments the replicas refuse.",
+  recorded: recorded["Ledger"]!,
+});
+
 /** Checks and attacks the listing of lesson 08. */
 export const fastPaxosHarness: Harness = /* @__PURE__ */ harnessFor({
   checksOf: fastPaxosChecks,
@@ -37,5 +52,6 @@ export const pbftHarness: Harness = /* @__PURE__ */ harnessFor({
 });
 
 export type { Harness };
+export { MultiPaxos } from "./log-program.ts";
 export { Paxos } from "./program.ts";
 export { paxosRun } from "./paxos-protocol.ts";

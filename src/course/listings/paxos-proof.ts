@@ -77,6 +77,8 @@ export function acceptorSteps({ n, proof, isAbove, ballotInWords: words }: Rules
       if (message?.kind !== "promise" || highest === null || !isAbove(message.ballot, highest.ballot))
         return highest;
       const { accepted: report } = message;
+      // In a log, a promise says nothing about the slots for which it was not asked.
+      if ((report as Vote | null | undefined) === undefined) return highest;
       // An acceptor may have saved a later vote, and crashed before it could send it.
       if (
         report &&

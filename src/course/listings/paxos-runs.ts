@@ -1,6 +1,6 @@
 /** Ballots of Paxos and Fast Paxos that are played by hand, and what they reveal about a program. */
 import {
-  dataKey,
+  formatBallot,
   isAbove,
   nodes,
   protocolOf,
@@ -13,7 +13,7 @@ import {
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import type { ProcessClass } from "./class-source.ts";
-import { Rehearsal, type Envelope } from "./rehearsal.ts";
+import { Rehearsal } from "./rehearsal.ts";
 import {
   changedKinds,
   decisionsLike,
@@ -43,14 +43,14 @@ export class Cluster extends Rehearsal {
     const since = this.sent.length;
     const hasProposed = (): boolean => this.sentOf("accept", since).length > 0;
     this.request(proposer, propose(value));
-    return this.#exchange(proposer, acceptors, hasProposed);
+    return this.exchange(proposer, acceptors, hasProposed);
   }
 
   /** Lets these acceptors vote until somebody decides. Returns how many it has taken. */
   accept(proposer: NodeId, acceptors: readonly NodeId[]): number {
     const before = this.decisions.length;
     const hasDecided = (): boolean => this.decisions.length > before;
-    const count = this.#exchange(proposer, acceptors, hasDecided);
+    const count = this.exchange(proposer, acceptors, hasDecided);
     // The votes may go to another learner.
     this.deliver(({ from, message }) => message.kind === "accepted" && acceptors.includes(from), hasDecided);
     return count;
@@ -78,19 +78,6 @@ export class Cluster extends Rehearsal {
     for (let tries = 0; tries < round && latest() < round - 1; tries++)
       this.request(proposer, propose(value));
   }
-
-  #exchange(proposer: NodeId, acceptors: readonly NodeId[], isDone: () => boolean): number {
-    let count = 0;
-    for (const node of acceptors) {
-      if (isDone()) break;
-      count++;
-      this.deliver(
-        ({ from, to }: Envelope) => (from === proposer && to === node) || (from === node && to === proposer),
-        isDone,
-      );
-    }
-    return count;
-  }
 }
 
 const proposal = { ballot: isListedBallot, value: isText };
@@ -101,6 +88,27 @@ const shapes: Shapes = {
   accepted: proposal,
 };
 
+/**
+ * Any order of ballots is safe, so this is the program's own if its acceptors agree on one, and otherwise the lesson's.
+ * @param fields those of a *prepare* besides its ballot.
+ */
+export function orderOfBallots(
+  newRun: () => Rehearsal,
+  fields: object = {},
+): (a: Ballot, b: Ballot) => boolean {
+  const known = new Map<string, boolean>();
+  function refuses(promised: Ballot, ballot: Ballot): boolean {
+    const key = `${formatBallot(promised)} ${formatBallot(ballot)}`;
+    if (known.has(key)) return known.get(key)!;
+    const run = newRun();
+    for (const one of [promised, ballot])
+      run.supply(one.node, 2, { kind: "prepare", ballot: one, ...fields });
+    known.set(key, !run.sentOf("promise").some(({ message }) => sameData(message["ballot"], ballot)));
+    return known.get(key)!;
+  }
+  return (a, b) => (refuses(a, b) === refuses(b, a) ? isAbove(a, b) : refuses(a, b));
+}
+
 /** What a program shows of itself in undisturbed ballots. */
 export class Habits {
   readonly Class: ProcessClass;
@@ -108,11 +116,13 @@ export class Habits {
   /** What the checks need and the program lacks. They can then only compare decisions. */
   readonly missing: readonly string[];
   readonly withValues: (protocol: Protocol<V>) => Protocol<V>;
+  readonly isAbove: (a: Ballot, b: Ballot) => boolean;
   readonly #fastRound: number | undefined;
   readonly #known = new Map<string, boolean>();
 
   constructor(Class: ProcessClass, hasMayor: boolean) {
     [this.Class, this.hasMayor] = [Class, hasMayor];
+    this.isAbove = orderOfBallots(() => new Cluster(Class, 3, hasMayor));
     const [run, proposer] = [new Cluster(Class, 3, hasMayor), this.proposerIn(3)];
     const ballot = (): void => {
       run.request(proposer, propose("drains"));
@@ -174,17 +184,6 @@ export class Habits {
       });
     const smallest = Math.min(...works.map(({ length }) => length));
     return works.length === 0 ? [nodes(3)] : works.filter(({ length }) => length === smallest);
-  }
-
-  /** The order of ballots. Any order is safe, so this is the program's own if its acceptors agree on one, and otherwise the lesson's. */
-  isAbove(a: Ballot, b: Ballot): boolean {
-    const refuses = (promised: Ballot, ballot: Ballot): boolean =>
-      this.#remembered(dataKey([promised, ballot]), () => {
-        const run = new Cluster(this.Class, 3, this.hasMayor);
-        for (const one of [promised, ballot]) run.supply(one.node, 2, { kind: "prepare", ballot: one });
-        return !run.sentOf("promise").some(({ message }) => sameData(message["ballot"], ballot));
-      });
-    return refuses(a, b) === refuses(b, a) ? isAbove(a, b) : refuses(a, b);
   }
 
   #remembered(key: string, find: () => boolean): boolean {

@@ -36,6 +36,9 @@ export class Rehearsal {
   readonly #inputs: Input<V>[][];
   readonly #disks = new Map<NodeId, unknown>();
   #inFlight: Envelope[] = [];
+  #timers: { readonly node: NodeId; readonly timer: string; readonly dueAt: number }[] = [];
+  /** Only timers take time. */
+  #now = 0;
 
   /** @param nodes how many to start, or the states in which they already are. */
   constructor(protocol: Protocol<V>, nodes: number | readonly unknown[]) {
@@ -58,12 +61,27 @@ export class Rehearsal {
 
   timer(node: NodeId, timer: string): void {
     this.script.push({ kind: "timer", node, timer });
+    this.#stop(node, timer);
     this.#step(node, { kind: "timer", timer });
+  }
+
+  /** Fires the first timer that is due at one of these nodes. Returns false if none is running. */
+  awaitTimer(among: readonly NodeId[]): boolean {
+    const [next] = this.#timers.filter(({ node }) => among.includes(node)).sort((a, b) => a.dueAt - b.dueAt);
+    if (next === undefined) return false;
+    this.#now = Math.max(this.#now, next.dueAt);
+    this.timer(next.node, next.timer);
+    return true;
+  }
+
+  get inFlight(): readonly Envelope[] {
+    return this.#inFlight;
   }
 
   restart(node: NodeId): void {
     this.script.push({ kind: "crash", node }, { kind: "restart", node, disk: "kept" });
     this.#states[node] = this.#protocol.initial(node);
+    this.#timers = this.#timers.filter((running) => running.node !== node);
     this.#step(node, { kind: "start", persisted: this.#disks.get(node) ?? null });
   }
 
@@ -86,6 +104,20 @@ export class Rehearsal {
     }
   }
 
+  /** Delivers the messages between one node and each of the others in turn, until `isDone`. Returns how many it has taken. */
+  exchange(node: NodeId, others: readonly NodeId[], isDone = (): boolean => false): number {
+    let count = 0;
+    for (const other of others) {
+      if (isDone()) break;
+      count++;
+      this.deliver(
+        ({ from, to }) => (from === node && to === other) || (from === other && to === node),
+        isDone,
+      );
+    }
+    return count;
+  }
+
   /** Loses every message that is in flight. */
   lose(): void {
     this.#inFlight = [];
@@ -100,6 +132,10 @@ export class Rehearsal {
   /** The messages of one kind, from this position in {@link sent} on. */
   sentOf(kind: string, since = 0): readonly Envelope[] {
     return this.sent.filter(({ message }, at) => at >= since && message.kind === kind);
+  }
+
+  #stop(node: NodeId, timer: string): void {
+    this.#timers = this.#timers.filter((running) => running.node !== node || running.timer !== timer);
   }
 
   #arrive({ from, to, message }: Envelope): void {
@@ -118,6 +154,13 @@ export class Rehearsal {
     for (const effect of effects) {
       if (effect.kind === "decide") this.decisions.push({ node: self, decision: effect.decision });
       if (effect.kind === "persist") this.#disks.set(self, effect.value);
+      if ("timer" in effect) this.#stop(self, effect.timer);
+      if (effect.kind === "set-timer") {
+        // Each node takes another part of the range, as if the random choices had avoided a duel.
+        const { min, max } = effect.after;
+        const dueAt = this.#now + min + ((max - min) * self) / this.#states.length;
+        this.#timers.push({ node: self, timer: effect.timer, dueAt });
+      }
       if (effect.kind !== "send") continue;
       const envelope = { from: self, to: effect.to, message: effect.message as Message };
       this.sent.push(envelope);
@@ -126,7 +169,7 @@ export class Rehearsal {
   }
 
   /**
-   * A model that begins where this run ends, because each node repeats its part of the run when it starts.
+   * A model that begins where this run ends, because each node repeats its part of the run when it starts with an empty disk.
    * @param kept the effects of that run which the model's properties and pictures need to see. The others are lost.
    */
   before(
@@ -135,7 +178,8 @@ export class Rehearsal {
   ): Model<V> {
     const { protocol } = model;
     const step: Protocol<V>["step"] = (state, input, context) => {
-      const inputs = input.kind === "start" ? this.#inputs[context.self] : undefined;
+      const inputs =
+        input.kind === "start" && input.persisted === null ? this.#inputs[context.self] : undefined;
       if (inputs === undefined) return protocol.step(state, input, context);
       let result = { state, effects: [] as readonly Effect<V>[] };
       for (const earlier of inputs) {

@@ -174,7 +174,7 @@ steps:
     lesson: 05-multi-paxos
     section: one-paxos-for-each-slot
     notes: >-
-      Point out that a row of the figure is a replica, and a column is a run of Paxos.
+      Point out that a row of the figure is a replica, and a slot is a run of Paxos.
   - title: One phase 1 for all slots
     minutes: 13
     lesson: 05-multi-paxos
@@ -188,7 +188,7 @@ steps:
     section: taking-over
     question: ask-skip-slot
     notes: >-
-      Before the game, ask for each slot of the table what the new leader must propose.
+      Before you answer in the game, ask for each slot of its sheet what the new leader must propose.
   - title: "Exercise: the leader"
     minutes: 45
     exercise: leader

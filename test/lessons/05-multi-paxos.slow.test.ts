@@ -23,21 +23,25 @@ test("the same payments in two orders leave different balances", () => {
 });
 
 test("Bandra prepares once, long before the first payment, and never again", async () => {
-  const { prepares, ballots } = await read(({ payday, sent }) => ({
-    prepares: [sent(490, "prepare"), sent(600, "prepare")],
+  const { prepares, ballots } = await read(({ payday }) => ({
+    prepares: payday.trace.events.flatMap((event) =>
+      event.kind === "send" && event.node === 0 && event.to === 1 && event.message.kind === "prepare"
+        ? event.at < 490_000
+        : [],
+    ),
     ballots: payday.trace.events.flatMap((event) =>
       event.kind === "send" && event.node === 0 && event.message.kind === "accept"
         ? `${event.message.ballot.round}:${event.message.ballot.node}`
         : [],
     ),
   }));
-  expect([prepares, new Set(ballots)]).toEqual([[1, 1], new Set(["1:0"])]);
+  expect([prepares, new Set(ballots)]).toEqual([[true], new Set(["1:0"])]);
   expect(correctChoice("ask-prepare-ahead")).toBe(
     "Nothing, because the acceptors will refuse if it has been overtaken.",
   );
 });
 
-test("Dadar's promises are those of the table, and Bandra still takes itself for the leader", async () => {
+test("Dadar's promises are those of the game, and Bandra still takes itself for the leader", async () => {
   const { promises, beats } = await read(({ payday: { trace }, electedAt, healedAt }) => ({
     promises: trace.events.flatMap((event) =>
       event.kind === "deliver" && event.node === 3 && event.message.kind === "promise"
@@ -62,17 +66,14 @@ test("Dadar's promises are those of the table, and Bandra still takes itself for
 
 test("just before the election, slots 2 and 4 are chosen, and only Bandra knows it of slot 2", async () => {
   const text = await read(
-    ({ logFigure, payday, wardLogView, quorums, electedAt }) =>
-      logFigure(payday.trace, { ...wardLogView, quorums, from: 2, at: [{ at: electedAt - 1 }] }).text,
+    ({ voteSheet, payday, views }) => voteSheet(payday.trace, views["what you could not see"]).text,
   );
-  expect(text.split("\n").slice(2)).toEqual([
-    "  Bandra: pay 80 1:0 | (pay 60 1:0) | (pay 150 1:0) | (pay 200 1:0)",
-    "  Kurla: (pay 80 1:0) | – | (pay 150 1:0) | –",
-    "  Andheri: (pay 80 1:0) | – | (pay 150 1:0) | –",
-    "  Dadar: (pay 80 1:0) | – | – | –",
-    "  Colaba: (pay 80 1:0) | – | – | –",
-    "  chosen: pay 80 | – | pay 150 | –",
-  ]);
+  expect(text).toMatch(/^Slot 2: chosen \(pay 80\).*\. Bandra applied pay 80\.$/m);
+  expect(text).toMatch(
+    /^Slot 4: chosen \(pay 150\).* Bandra, Kurla and Andheri: voted for pay 150; [^.]*\.$/m,
+  );
+  expect(text).toMatch(/^Slot 3: .* Bandra: voted for pay 60;/m);
+  expect(text).toMatch(/^Slot 5: .* Bandra: voted for pay 200;/m);
 });
 
 test("a later leader that hears only Bandra's votes must propose them", async () => {
@@ -95,21 +96,6 @@ test("a later leader that hears only Bandra's votes must propose them", async ()
   );
 });
 
-test("at every timeout, a payment waits 20 ms, except during the failover, most of which is the timeout", async () => {
-  const charts = await read(({ waitsWith }) =>
-    [100, 150, 200, 400, 550, 700, 950, 1000].map((timeout) => ({
-      timeout,
-      waits: waitsWith(timeout).summary.map(({ measures }) => measures.wait.mean?.value ?? null),
-    })),
-  );
-  for (const { timeout, waits } of charts) {
-    expect(waits, `timeout ${timeout}`).not.toContain(null);
-    expect([waits[0], waits.at(-1)], `timeout ${timeout}`).toEqual([20, 20]);
-    expect(Math.abs(Math.max(...(waits as number[])) - timeout), `timeout ${timeout}`).toBeLessThan(90);
-  }
-  expect(textOf("failover-cost-after")).toMention(20);
-});
-
 test("Dadar's first heartbeat to Bandra announces slot 7, and all five logs end alike", async () => {
   const { announced, logs } = await read(({ payday, executedBy, nodes }) => ({
     announced: payday.trace.events.flatMap((event) =>
@@ -129,7 +115,7 @@ test("Dadar's first heartbeat to Bandra announces slot 7, and all five logs end 
   );
 });
 
-test("the switches of the figures break log agreement and at-most-once execution", async () => {
+test("the wrong choice of the second game and the switch of the table break log agreement and at-most-once execution", async () => {
   const broken = await read(({ runWith, trustsOwnEntries, forgetsSessions }) =>
     [{}, trustsOwnEntries, forgetsSessions].map((rules) => runWith(rules).violation?.property),
   );
@@ -154,26 +140,44 @@ test("without a leader, three payments take six attempts, and each office wins o
   expect(new Set(winners.map(([, office]) => office)).size).toBe(3);
 });
 
-test("however many commands there have been, Bandra has sent one prepare, and one accept for each", async () => {
+test("Bandra forwards the payments that lost their slots to Dadar", async () => {
+  const forwarded = await read(({ payday, healedAt }) =>
+    payday.trace.events.flatMap((event) =>
+      event.kind === "deliver" && event.from === 0 && event.node === 3 && event.at > healedAt
+        ? [
+            ...JSON.stringify(event.message.kind === "forward" && event.message).matchAll(/"amount":(\d+)/g),
+          ].map(([, amount]) => amount)
+        : [],
+    ),
+  );
+  expect(new Set(forwarded)).toEqual(new Set(["60", "200"]));
+});
+
+test("however many commands there have been, one promise guards them and the free slots", async () => {
   const runs = await rerun(["prepared-figure"], knobAt("commands so far", [0, 1, 2, 3]));
-  expect(runs.map(({ shown }) => /(\d) prepare and (\d) accept/.exec(shown)?.slice(1).join())).toEqual([
-    "1,0",
-    "1,1",
-    "1,2",
-    "1,3",
+  for (const [count, { shown }] of runs.entries()) {
+    expect(shown).toContain("Bandra, Kurla, Andheri, Dadar and Colaba promised 1:0 for all slots.");
+    expect(shown).toContain(`Slots ${count}, ${count + 1}, …: free`);
+  }
+});
+
+test("the promises leave a gap in slot 3, which the takeover fills with a no-op", async () => {
+  const views = ["what you could conclude", "after your takeover"];
+  const runs = await rerun(["hidden-rows"], knobAt("show", views));
+  expect(
+    runs.map(({ shown }) => shown.match(/(?<=^Slots? [2-5].*?: )[a-z ]+(?: \(.*?\))?(?=\. \d)/gm)),
+  ).toEqual([
+    [
+      "chosen (must propose pay 80)",
+      "gap (fill it with a no-op)",
+      "may have won (must propose pay 150)",
+      "free (any value is safe)",
+    ],
+    ["chosen (pay 80)", "chosen (no-op)", "chosen (pay 150)", "chosen (pay 150)"],
   ]);
 });
 
-test.each([
-  ["after your takeover", "hidden-rows"],
-  ["followers compare ballots", "healed-log"],
-  ["sessions", "session-table"],
-])("the switch “%s” changes what its cell shows", async (label, cell) => {
-  const [off, on] = await rerun([cell], knobAt(label, [false, true]));
+test("the switch “sessions” changes what its cell shows", async () => {
+  const [off, on] = await rerun(["session-table"], knobAt("sessions", [false, true]));
   expect(off!.shown).not.toBe(on!.shown);
-});
-
-test("the chart has a result for every run at both ends of the slider", async () => {
-  for (const { shown } of await rerun(["failover-experiment"], knobAt("election timeout", [100, 1000])))
-    expect(shown).not.toMatch(/no result|NaN/);
 });

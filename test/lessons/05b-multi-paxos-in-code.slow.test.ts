@@ -6,7 +6,7 @@ const { read, textOf, correctChoice } = await runLesson("05b-multi-paxos-in-code
 
 test("the listing survives a failover, a retry and a restart", async () => {
   const { logs, balances, first } = await read(({ failover, describeValue }) => ({
-    logs: failover.states.map((state) => state!.chosen.map(describeValue).join()),
+    logs: failover.states.map((state) => state!.log.map(({ value }) => describeValue(value)).join()),
     balances: failover.states.map((state) => state!.balance),
     first: failover.decisions[0]!.node,
   }));
@@ -15,69 +15,79 @@ test("the listing survives a failover, a retry and a restart", async () => {
 });
 
 test("a duplicate gets the stored answer, and an older one gets none", async () => {
-  const answers = await read(({ applySlot, multiPaxosAmong }) => {
-    let state = multiPaxosAmong([0]).initial(0);
-    const [first, second] = [0, 1].map((sequence) => ({ client: 1, sequence, amount: 300 }));
-    return [first!, first!, second!, second!, first!].map((command) => {
-      const step = applySlot(state, command);
-      ({ state } = step);
-      return step.effects.flatMap((effect) => (effect.kind === "decide" ? [effect.decision.answer] : []))[0];
+  const answers = await read(({ simulate, protocolOf, Ledger, submit }) => {
+    const { decisions } = simulate({
+      protocol: protocolOf(Ledger, 1),
+      nodes: 1,
+      seed: 1,
+      schedule: [0, 0, 1, 1, 0].flatMap((sequence, nth) =>
+        submit(500 + nth, { client: 1, sequence, amount: 300 }, 0),
+      ),
+      untilTime: 600_000,
     });
+    return decisions.map(({ decision }): unknown => Reflect.get(decision, "answer"));
   });
   expect(answers).toEqual(["paid", "paid", "refused", "refused", null]);
 });
 
 test.each([1, 2, 3, 4, 5, 8])("all %i nodes apply a payment over a lossy network", async (size) => {
-  const { balances, violation } = await read(
-    ({ simulate, multiPaxosAmong, nodes, submit, pay80, logSafety }, _, count) => {
-      const { states, violation } = simulate({
-        protocol: multiPaxosAmong(nodes(count)),
-        nodes: count,
-        seed: count,
-        properties: logSafety,
-        network: {
-          latency: { kind: "constant", latency: 5_000 },
-          loss: 0.2,
-          duplication: 0.2,
-          ordering: "any",
-        },
-        schedule: [1_000, 2_000, 3_000].flatMap((ms) => submit(ms, pay80, ...nodes(count))),
-        untilTime: 5_000_000,
-      });
-      return { balances: states.map((state) => state!.balance), violation };
-    },
-    size,
-  );
-  expect([violation, ...new Set(balances)]).toEqual([null, 420]);
+  const balances = await read(({ simulate, protocolOf, Ledger, submit, pay80 }, _, count) => {
+    const { states } = simulate({
+      protocol: protocolOf(Ledger, count),
+      nodes: count,
+      seed: count,
+      network: {
+        latency: { kind: "constant", latency: 5_000 },
+        loss: 0.2,
+        duplication: 0.2,
+        ordering: "any",
+      },
+      schedule: [1_000, 2_000, 3_000].flatMap((ms) => submit(ms, pay80, ...Array(count).keys())),
+      untilTime: 5_000_000,
+    });
+    return states.map((state) => state!.balance);
+  }, size);
+  expect([...new Set(balances)]).toEqual([420]);
 });
 
-test("the listing passes its check", async () => {
-  expect(await read(({ verdict }) => verdict.verdict)).toBe("passed");
+test("while nothing fails, the first leader stays in place", async () => {
+  const ballots = await read(({ simulate, protocolOf, Ledger }) => {
+    const run = (untilTime: number) =>
+      simulate({ protocol: protocolOf(Ledger, 3), nodes: 3, seed: 2, untilTime });
+    return [500_000, 10_000_000].map((time) => run(time).states.map((state) => state!.promised.round));
+  });
+  expect(ballots).toEqual([
+    [1, 1, 1],
+    [1, 1, 1],
+  ]);
 });
 
-test("of the three improvements, only the later announcement is safe", async () => {
+test("of the three improvements, only the shorter retransmission is safe", async () => {
+  const shortPromise =
+    "onPrepare({ ballot, first }: { ballot: Ballot; first: number }, from: NodeId) { super.onPrepare({ ballot, first: Math.max(first, this.commitIndex) }, from); }";
   await expectEditsInTurn("05b-multi-paxos-in-code", {
     suggestedIn: "improvements",
-    shownBy: "minimal-check",
+    shownBy: "listing-check",
     edits: [
       {
-        cell: "log-acceptor",
-        replace: "votesFrom(state, firstSlot)",
-        by: "votesFrom(state, Math.max(firstSlot, state.chosen.length))",
-        describedAs: "`Math.max(firstSlot, state.chosen.length)`",
+        cell: "listing",
+        replace: "onStart() {",
+        by: `${shortPromise}\n  onStart() {`,
+        describedAs: shortPromise,
         shows: /^Violated/m,
       },
       {
-        cell: "log-node",
-        replace: "votes === before.votes",
-        by: "Object.keys(votes).length === Object.keys(before.votes).length",
+        cell: "listing",
+        replace: "this.votes[vote.slot] = vote;\n Q: this.save();",
+        by: "const isNew = !this.votes[vote.slot];\n    this.votes[vote.slot] = vote;\n Q: if (isNew) this.save();",
+        describedAs: "`const isNew = !this.votes[vote.slot];` and change line Q to `if (isNew) this.save();`",
         shows: /^Violated/m,
       },
       {
-        cell: "log-leader",
-        replace: "step.state.chosen.length === state.chosen.length",
-        by: "true",
-        shows: /No violation found in Multi-Paxos\./,
+        cell: "listing",
+        replace: "this.proposals",
+        by: "[...this.proposals].slice(0, 1)",
+        shows: /No violation found in Ledger\./,
       },
     ],
   });
@@ -87,10 +97,13 @@ test("of the three improvements, only the later announcement is safe", async () 
 }, 300_000);
 
 test("a restarted follower catches up on 5,000 slots in one step", async () => {
-  const applied = await read(({ onEntries, multiPaxosAmong }) => {
-    const values = Array.from({ length: 5_000 }, () => "no-op" as const);
-    const entries = { kind: "entries", ballot: { round: 1, node: 0 }, firstSlot: 0, values } as const;
-    return onEntries(multiPaxosAmong([0, 1, 2]).initial(1), entries).state.chosen.length;
+  const applied = await read(({ protocolOf, Ledger }) => {
+    const entries = Array.from({ length: 5_000 }, (_, slot) => ({ slot, value: "no-op" }));
+    const message = { kind: "entries", ballot: { round: 1, node: 0 }, entries } as const;
+    const protocol = protocolOf(Ledger, 3);
+    const context = { self: 1, now: 0, choose: <T>([first]: readonly T[]) => first! };
+    return protocol.step(protocol.initial(1), { kind: "message", from: 0, message }, context).state.log
+      .length;
   });
   expect(applied).toBe(5_000);
 });

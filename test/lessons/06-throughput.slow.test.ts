@@ -103,6 +103,21 @@ test("adaptive batching gets eighty times the throughput that the lesson began w
   expect(roundTo(last / first, 10)).toBe(80);
 });
 
+test("at every timeout, a payment waits 20 ms, except during the failover, most of which is the timeout", async () => {
+  const charts = await read(({ waitsWith }) =>
+    [100, 150, 200, 400, 550, 700, 950, 1000].map((timeout) => ({
+      timeout,
+      waits: waitsWith(timeout).summary.map(({ measures }) => measures.wait.mean?.value ?? null),
+    })),
+  );
+  for (const { timeout, waits } of charts) {
+    expect(waits, `timeout ${timeout}`).not.toContain(null);
+    expect([waits[0], waits.at(-1)], `timeout ${timeout}`).toEqual([20, 20]);
+    expect(Math.abs(Math.max(...(waits as number[])) - timeout), `timeout ${timeout}`).toBeLessThan(90);
+  }
+  expect(textOf("failover-cost-after")).toMention(20);
+});
+
 test("throughput rises with the size of a batch", async () => {
   const runs = await rerun(
     ["batch-run"],
@@ -122,4 +137,9 @@ test("a large window empties the batches with fewer and with more clients too", 
     result: [narrow, wide],
   } of charts)
     expect(wide).toBeLessThan(narrow! / 2);
+});
+
+test("the chart has a result for every run at both ends of the slider", async () => {
+  for (const { shown } of await rerun(["failover-experiment"], knobAt("election timeout", [100, 1000])))
+    expect(shown).not.toMatch(/no result|NaN/);
 });

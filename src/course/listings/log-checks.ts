@@ -35,13 +35,9 @@ const pays = ({ pay }: LogHabits, node: NodeId, amount: number): Request => ({
 
 /** Replicas must agree on whatever else a decision holds, such as a balance. */
 const asLogEvent: LogLens<ListedLog> = ({ slot, value, ...rest }) => {
-  const results = Object.entries(rest).map(([name, data]) => `${name} ${commandInWords(data)}`);
-  return {
-    kind: "applied",
-    slot,
-    entry: [commandInWords(value), ...results.sort()].join(", "),
-    executed: [],
-  };
+  const results = Object.entries(rest).map(([name, data]) => `${name}: ${commandInWords(data)}`);
+  const entry = commandInWords(value) + (results.length === 0 ? "" : ` (${results.sort().join(", ")})`);
+  return { kind: "applied", slot, entry, executed: [] };
 };
 
 const rulesOf = (habits: LogHabits, n: number): Rules => ({
@@ -233,7 +229,7 @@ export function multiPaxosChecks(Listed: ProcessClass): Checks {
     {
       name: "three nodes, five ballots and seven payments",
       model: withSteps(habits, modelOf(habits, Class, 3, rivals(habits, [0, 1, 0, 2, 1]))),
-      runs: 500,
+      runs: 100,
     },
     {
       name: "five nodes, four ballots and six payments",

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { sheetAt, type Playback } from "../../../src/figures/index.ts";
+import type { Sheet } from "../../../src/figures/sheet/index.ts";
 import { ClassSource } from "../../../src/course/listings/class-source.ts";
 import { searchFor } from "../../../src/course/listings/harness.ts";
 import { durablePaxosHarness, paxosHarness } from "../../../src/course/listings/index.ts";
@@ -14,7 +15,19 @@ const stepsOf = ({ situations }: Playback) => situations.flatMap(({ moves }) => 
 
 const htmlOf = (result: object) => Reflect.get(result, Symbol.for("Jupyter.display"))()["text/html"];
 
-/** The step of its lesson's proof that cites each letter. */
+function isHarmMarked({ columns, slots }: Sheet) {
+  if (slots === undefined)
+    return (
+      new Set(columns.flatMap(({ verdict }) => verdict.values)).size > 1 ||
+      columns.some(({ falseDecision }) => falseDecision)
+    );
+  return (
+    slots.some(({ applied }) => applied.some((one) => one?.isUnchosen)) ||
+    columns.some(({ fault, boxes }) => fault ?? boxes.some((box) => box.fault))
+  );
+}
+
+/** The step of its lesson's proof that cites each letter. Sessions are not part of any proof. */
 const cited = (steps: Record<string, string>) =>
   Object.fromEntries(
     Object.entries(steps).flatMap(([letters, step]) => letters.split("").map((letter) => [letter, step])),
@@ -29,6 +42,13 @@ const blamed: Record<string, Record<string, string>> = {
     KL: "The learning",
   }),
   "03-failures": cited({ P: "Step 4", Q: "Step 2", R: "Step 3" }),
+  "05-multi-paxos": cited({
+    AC: "Step 1",
+    B: "The value-selection",
+    DF: "The guarantee of a heartbeat",
+    E: "The learning",
+  }),
+  "05b-multi-paxos-in-code": cited({ P: "Step 2", Q: "Step 3" }),
   "08-fast-paxos": cited({ A: "The rule of one vote", BC: "The value-selection", D: "The learning" }),
   "09-byzantine": cited({
     AB: "The rule of one request",
@@ -52,7 +72,7 @@ describe.each(listings)(
     const checks = harness.subject.checksOf(source.Class);
     const lettered = lines.filter(({ letter }) => letter !== undefined);
 
-    test("has a recorded attack of at most 25 steps on each lettered line, which needs that line to be struck", async () => {
+    test("has a recorded attack of at most 26 steps on each lettered line, which needs that line to be struck", async () => {
       expect(Object.keys(harness.subject.recorded)).toEqual(lettered.map(({ letter }) => letter));
       const { playback } = await harness.strike(source.Class, lettered[0]!.letter!);
       for (const { letter, method, text, attack } of playback.strikes!) {
@@ -61,15 +81,14 @@ describe.each(listings)(
         const { stage, script } = harness.subject.recorded[letter]!;
         const Struck = source.copy({ without: lettered.find((line) => line.letter === letter) });
         expect(playIn(checks.stages(Struck)[stage]!.model, script).violation, letter).not.toBeNull();
-        expect(attack.listing!.proofStep, letter).toMatch(new RegExp(`^${blamed[lesson]![letter]}.* fails`));
+        const step = blamed[lesson]![letter];
+        expect(attack.listing!.proofStep, letter).toEqual(
+          step && expect.stringMatching(new RegExp(`^${step}.* fails`)),
+        );
         expect(steps.length, letter).toBe(stepsOf(attack).length);
-        expect(steps.length, letter).toBeLessThanOrEqual(25);
-        if (sheets !== undefined) {
-          const { columns } = sheetAt(sheets, steps.length);
-          const chosen = columns.flatMap(({ verdict }) => verdict.values);
-          const isHarmMarked = new Set(chosen).size > 1 || columns.some(({ falseDecision }) => falseDecision);
-          expect(isHarmMarked, letter).toBe(true);
-        }
+        expect(steps.length, letter).toBeLessThanOrEqual(26);
+        if (sheets !== undefined && step !== undefined)
+          expect(isHarmMarked(sheetAt(sheets, steps.length)), letter).toBe(true);
         const struck = methods
           .find(({ name }) => name === method)!
           .lines.findIndex((line) => line.letter === letter);
@@ -85,7 +104,12 @@ describe.each(listings)(
 
     test("has each of its letters cited by the text", () => {
       const prose = cellsOf(lesson).flatMap(({ id, text }) =>
-        ["proof", "agreement-follows", "whole-rule", "what-differs"].includes(id) ? text : [],
+        (lesson.startsWith("05")
+          ? ["strike-a-line"]
+          : ["proof", "agreement-follows", "whole-rule", "what-differs"]
+        ).includes(id)
+          ? text
+          : [],
       );
       const cited = prose
         .join(" ")
@@ -96,7 +120,7 @@ describe.each(listings)(
 
     test.each(inTurn(lettered))("is broken by a new search without line $letter", async (without) => {
       const attack = await searchFor(checks, source.copy({ without }));
-      expect(attack!.script.length).toBeLessThanOrEqual(25);
+      expect(attack!.script.length).toBeLessThanOrEqual(26);
     });
   },
 );

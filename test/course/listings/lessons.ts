@@ -6,6 +6,8 @@ import type { ProcessClass } from "../../../src/course/listings/class-source.ts"
 import {
   durablePaxosHarness,
   fastPaxosHarness,
+  ledgerHarness,
+  multiPaxosHarness,
   paxosHarness,
   pbftHarness,
 } from "../../../src/course/listings/index.ts";
@@ -15,6 +17,8 @@ import { sourceOf } from "../../support/source-of.ts";
 export const lessons = [
   { lesson: "02-single-decree", harness: paxosHarness },
   { lesson: "03-failures", harness: durablePaxosHarness },
+  { lesson: "05-multi-paxos", harness: multiPaxosHarness },
+  { lesson: "05b-multi-paxos-in-code", harness: ledgerHarness },
   { lesson: "08-fast-paxos", harness: fastPaxosHarness },
   { lesson: "09-byzantine", harness: pbftHarness },
 ];

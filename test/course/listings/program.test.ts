@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { levelNumbered } from "../../../src/course/levels/index.ts";
 import { ClassSource, type ProcessClass } from "../../../src/course/listings/class-source.ts";
+import { MultiPaxos } from "../../../src/course/listings/log-program.ts";
 import { DurablePaxos, Paxos } from "../../../src/course/listings/program.ts";
 import { protocolOf } from "../../../src/protocols/core/index.ts";
 import { classIn, listingIn } from "./lessons.ts";
@@ -22,6 +23,11 @@ test.each([
   expect(textOf(Copy)).toBe(textOf(Listed));
   expect(new ClassSource(Listed).methods.length).toBeGreaterThan(2);
   expect(protocolOf(Copy, 3).initial(0)).toEqual(protocolOf(Listed as typeof Paxos, 3).initial(0));
+});
+
+test("the program that lesson 05b continues is the listing of lesson 05, without its letters", async () => {
+  const Listed = await classIn("05-multi-paxos");
+  expect(textOf(MultiPaxos)).toBe(textOf(Listed).replaceAll(/(?<=[;{])[A-F]:/g, ""));
 });
 
 test.each([

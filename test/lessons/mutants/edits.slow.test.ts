@@ -14,9 +14,9 @@ const classics: Record<string, string[]> = {
     "the votes of an old ballot are kept",
   ],
   "03-failures": ["an acceptor skips the write when it accepts the same value again"],
+  "05-multi-paxos": ["the lowest report wins", "recovery stops at a gap"],
   "05b-multi-paxos-in-code": [
-    "nothing is persisted",
-    "the lowest report wins",
+    "the votes are not durable",
     "only a client's latest command counts as a duplicate",
   ],
   "08-fast-paxos": ["votes of all rounds count", "rounds are compared as strings"],

@@ -39,6 +39,8 @@ const checking = (harness: listings.Harness): Pick<listings.Harness, "check"> =>
 });
 export const paxosHarness = checking(listings.paxosHarness);
 export const durablePaxosHarness = checking(listings.durablePaxosHarness);
+export const multiPaxosHarness = checking(listings.multiPaxosHarness);
+export const ledgerHarness = checking(listings.ledgerHarness);
 export const fastPaxosHarness = checking(listings.fastPaxosHarness);
 export const pbftHarness = checking(listings.pbftHarness);
 

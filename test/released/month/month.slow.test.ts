@@ -149,7 +149,7 @@ describe.each(releasesInTurn)("a month of a learner's work on release %s", (comm
         const text = JSON.stringify({ title: "An evening", steps });
         const { warnings } = readPlan(text, "evening.yaml", { lessons, exercises: [] });
         const missing = warnings.filter((warning) => warning.includes("has no section"));
-        expect(missing.filter((warning) => !/ of (?:03b|05b|06c|07b?|10a)-[\w-]+\.$/.test(warning))).toEqual(
+        expect(missing.filter((warning) => !/ of (?:03b|05b|06c?|07b?|10a)-[\w-]+\.$/.test(warning))).toEqual(
           [],
         );
         if (releases.indexOf(commit) < releases.indexOf("28cd3314"))

@@ -16,15 +16,18 @@ describeInBrowser("a lesson's check on the static site", {}, () => {
     const slug = "05b-multi-paxos-in-code";
     const lesson = await visit.openLesson(slug);
     await lesson.skipAll();
-    const { text } = cellsOf(slug).find(({ id }) => id === "log-apply")!;
-    await lesson.type("log-apply", text.replace("chosenIn(step.state.", "chosenIn(state."));
-    await lesson.cell("log-apply").getByRole("button", { name: "Run and check" }).click();
+    const { text } = cellsOf(slug).find(({ id }) => id === "listing")!;
+    await lesson.type(
+      "listing",
+      text.replace("const session =", "while (amount >= 0);\n    const session ="),
+    );
+    await lesson.cell("listing").getByRole("button", { name: "Run and check" }).click();
     await lesson
-      .cell("minimal-check")
+      .cell("listing-check")
       .getByText(/Fault|Error|violation/)
       .first()
       .waitFor();
-    expect(await lesson.output("minimal-check").textContent()).toMatch(
+    expect(await lesson.output("listing-check").textContent()).toMatch(
       /Node \d failed on the message .*never ends.*Its state was \{/s,
     );
   });

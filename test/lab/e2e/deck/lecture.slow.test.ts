@@ -100,7 +100,7 @@ describeDecks("a lecture", ({ open, workFolder }) => {
   });
 
   test("flips a switch with the same key", async () => {
-    const page = await open("/lessons/05-multi-paxos?present#cell:healed-log");
+    const page = await open("/lessons/05-multi-paxos?present#cell:session-table");
 
     await press(page, "PageDown");
 

@@ -52,7 +52,7 @@ export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = fals
     [
       boxes.some(({ state }) => state === "unknown"),
       centred("soft", middle, 16, "?"),
-      "unknown to the proposer",
+      sheet.rows.some(({ isUnseen }) => isUnseen) ? "unknown to you" : "unknown to the proposer",
     ],
     [
       applied.some((one) => one?.isUnchosen),

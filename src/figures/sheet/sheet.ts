@@ -49,6 +49,8 @@ export interface Row {
   readonly status?: "crashed" | "restarted" | "silent";
   /** In a log, the label of the highest ballot that it has promised or voted in. That one promise guards every slot. */
   readonly promised?: string;
+  /** The sheet is the view of another node, which does not know what this one has applied. */
+  readonly isUnseen?: true;
 }
 
 export interface Column {

@@ -69,6 +69,7 @@ function drawApplied({ slot, x, width }: Panel, scene: Scene): string {
   ]);
   const cells = slot.applied.map((applied, row) => {
     const at = { x: middle, y: y(row) + boxHeight / 2 };
+    if (scene.sheet.rows[row]!.isUnseen) return "";
     if (applied === null) return rect("cell", around(at, 14, 14), 7);
     const mark = tick(hueIn(scene, applied.value), at);
     if (!applied.isUnchosen) return mark;

@@ -128,6 +128,7 @@ export {
   type CodeLine,
   type Handling,
 } from "./playback/listing.ts";
+export { votesAt } from "./playback/votes.ts";
 export { changesIn, describeChange, formatCard } from "./playback/changes.ts";
 export { voteSheet, type VoteSheetOptions } from "./sheet/index.ts";
 export { withPicture, ifItFits, pictureIn, faceOf } from "./playback/pictures.ts";

@@ -3,6 +3,7 @@ import type { Trace } from "../../engine/sim/index.ts";
 import type { LogSheetLens, SheetBallot, SheetLens } from "../../protocols/core/index.ts";
 import { isRecord } from "../../text/index.ts";
 import { formatValue, isBallot, storedSheets, type StoredSheets } from "../../figures/index.ts";
+import { logSheetAfter, withoutForecasts, type Span } from "../../figures/player/index.ts";
 import {
   compareSheetBallots,
   historyOf,
@@ -10,16 +11,8 @@ import {
   readLog,
   withBox,
   withColumn,
-  type Column,
   type Sheet,
-  type Slot,
 } from "../../figures/sheet/index.ts";
-
-/** The events of one step. */
-interface Span {
-  readonly from: number;
-  readonly to: number;
-}
 
 export function sheetsOf(
   { names, events }: Trace,
@@ -60,33 +53,8 @@ export function logSheetsOf(
   const whole = readLog({ names, events }, lens);
   const rest = whole.sheet.slots!.find(({ isRest }) => isRest)!.number;
   const places = whole.places.filter(({ slot }) => slot < Math.max(1, rest));
-  const sheetAfter = ({ from, to }: Span): Sheet => {
-    const { sheet, places: shown } = readLog({ names, events: events.slice(0, to) }, lens, { places });
-    // A step happens in the box of the vote that it sends or receives.
-    const [vote] = events
-      .slice(from, to)
-      .flatMap((event) =>
-        event.kind === "send" || event.kind === "deliver"
-          ? lens
-              .read(event.message)
-              .flatMap((act) =>
-                act.kind === "vote" ? { ...act, voter: "from" in event ? event.from : event.node } : [],
-              )
-          : [],
-      );
-    const column = shown.findIndex(
-      ({ slot, ballot }) => slot === vote?.slot && compareSheetBallots(ballot, vote.ballot) === 0,
-    );
-    return column === -1 ? sheet : withBox(sheet, lens.voters.indexOf(vote!.voter), column, { isNew: true });
-  };
+  const sheetAfter = (span: Span): Sheet => logSheetAfter({ names, events }, span, lens, places);
   return storedSheets([{ from: 0, to: 0 }, ...steps].map(sheetAfter).map(withoutForecasts));
-}
-
-/** Any verdict but "chosen" assumes that the rules are kept. */
-function withoutForecasts(sheet: Sheet): Sheet {
-  const told = <T extends Column | Slot>(part: T): T =>
-    part.verdict.kind === "chosen" ? part : { ...part, verdict: { kind: "withheld", values: [] } };
-  return { ...sheet, columns: sheet.columns.map(told), ...(sheet.slots && { slots: sheet.slots.map(told) }) };
 }
 
 /** The decisions for which no quorum had voted when they were made. `at` is the position of the event. */

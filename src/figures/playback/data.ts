@@ -1,6 +1,6 @@
 import type { Face, Glyph } from "../../protocols/core/index.ts";
 import type { Sheet } from "../sheet/sheet.ts";
-import type { Listing } from "./listing.ts";
+import type { Listing, StoredSheets } from "./listing.ts";
 import type { StoredTree, TreeChange } from "./trees.ts";
 
 /**
@@ -61,6 +61,8 @@ export interface Playback {
   readonly breach?: BrokenRule;
   /** The code that the nodes run, if it is to be shown beside them. @internal */
   readonly listing?: Listing;
+  /** The vote sheet in each situation, if it takes the place of the stage, and its values in the order of their colours. @internal */
+  readonly votes?: { readonly sheets: StoredSheets; readonly values: readonly string[] };
   /** The run without each lettered line of the listing. This run is one of them. @internal */
   readonly strikes?: readonly Strike[];
 }

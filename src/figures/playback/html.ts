@@ -1,6 +1,6 @@
 import type { Move, Playback } from "./data.ts";
 import { changesIn } from "./changes.ts";
-import { sheetAt } from "./listing.ts";
+import { votesAt } from "./votes.ts";
 import { dataScript, embeddedScript } from "../mime.ts";
 import { drawSheet } from "../sheet/draw.ts";
 import { describeSheet } from "../sheet/words.ts";
@@ -39,11 +39,12 @@ function stillHtml(playback: Playback): string {
 
 /** A still picture has no controls, so a run that is there to be stepped through shows all of its steps in the diagram. */
 function pictureHtml(playback: Playback, moves: readonly Move[]): string {
-  const sheets = playback.listing?.sheets;
-  if (sheets !== undefined) {
-    const sheet = sheetAt(sheets, moves.length);
+  const votes = votesAt(playback, moves, moves.length);
+  if (votes !== undefined) {
+    const { sheet, values } = votes;
+    const title = playback.isFog ? `What ${playback.lanes[playback.you!]} knows` : "The votes";
     const alt = describeSheet(sheet).join(" ");
-    const look = { title: "The votes", alt, width: stillStageRoom.width, values: playback.values };
+    const look = { title, alt, width: stillStageRoom.width, values };
     return imageHtml(drawSheet(sheet, look), alt);
   }
   if (playback.lanes.length === 0) return "";

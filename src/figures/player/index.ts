@@ -2,6 +2,7 @@ export type { Playback, Move } from "../playback/data.ts";
 export type { PlayerOptions } from "./options.ts";
 export { Anomalies, duplicateMark } from "./anomalies.ts";
 export { type DebugRun, debugPlaybackOf } from "./debug.ts";
+export { logSheetAfter, withoutForecasts, type Span } from "./log-sheets.ts";
 export { counterexamplePlaybackOf, player, type PlayerView, playbackOf } from "./player.ts";
 export type { Scene, KeyMoment, Moment, OtherStep, Turn } from "../scene/index.ts";
 export { initialCard, stepsOf } from "./steps.ts";

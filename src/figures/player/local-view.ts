@@ -7,6 +7,7 @@ import {
 } from "../../protocols/core/index.ts";
 import type { StepTaken, Trace, TraceEvent } from "../../engine/sim/index.ts";
 import type { DrawnFact, Playback, PlayerCard } from "../playback/data.ts";
+import type { SheetRecorder } from "./log-sheets.ts";
 import { initialCard, type TracedRun, stepsOf } from "./steps.ts";
 import { Store } from "./store.ts";
 
@@ -112,12 +113,14 @@ const seenKinds: ReadonlySet<TraceEvent["kind"]> = new Set([
  * Builds the playback of a node's local view. It depends only on `seen`, so other nodes' state cannot leak into it.
  *
  * @param from the time of the first step to show. Earlier steps only determine the state in which the node begins.
+ * @param sheets if given, the view is played on a sheet.
  */
 export function localPlayback<V extends ProtocolTypes>(
   seen: TracedRun<V>,
   you: NodeId,
   phrases: Partial<Phrasebook<V>>,
   from: Time = 0,
+  sheets?: SheetRecorder,
 ): Playback {
   const { names, events } = seen.trace;
   const store = new Store(phrases, names);
@@ -143,6 +146,7 @@ export function localPlayback<V extends ProtocolTypes>(
     cards: store.cards.map(withoutThresholds),
     letters: store.letters,
     values: store.values,
+    ...(sheets && { votes: sheets.seenBy(you, seen.trace, steps) }),
   };
 }
 

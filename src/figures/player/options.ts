@@ -34,6 +34,13 @@ export interface PlayerOptions<V extends ProtocolTypes> {
   /** The period to show. Default: the whole run. */
   readonly from?: Time;
   readonly until?: Time;
+  /**
+   * What the run is played on. The sheet is that of `voteSheet`, and needs a run of Multi-Paxos. At a question, it shows only what
+   * the learner's node knows, and no verdicts. Default: the stage.
+   */
+  readonly picture?: "stage" | "sheet";
+  /** The first and the last slot of the sheet. Default: those in which something happens during the period. */
+  readonly slots?: { readonly from?: number; readonly to?: number };
   /** A remark shown below the player. */
   readonly note?: string;
   /** Returns the line of the learner's code that created a message. */

@@ -10,6 +10,7 @@ import type { Turn } from "../scene/index.ts";
 import { closingOf, type Answer } from "./grades.ts";
 import type { PlayerOptions } from "./options.ts";
 import { activeNodes, selectLanes, maxLanes, localPlayback, localView } from "./local-view.ts";
+import { SheetRecorder } from "./log-sheets.ts";
 import { initialCard, stepsOf, type TracedRun, type Step, type StepOptions } from "./steps.ts";
 import { dependsOnClock, staged } from "./staging.ts";
 import { Store } from "./store.ts";
@@ -28,7 +29,8 @@ export interface PlayerView {
  * Creates an interactive view that steps through a run message by message and shows the state of each node. With
  * `ask`, the learner makes the decisions of one node.
  *
- * @throws RangeError if a question refers to a step that is not in the run, or has two identical choices.
+ * @throws RangeError if a question refers to a step that is not in the run, or has two identical choices, or if the
+ * run cannot be drawn on the sheet that `picture` asks for.
  * @example
  * show(player(run, { title: "One proposer and no faults" }));
  */
@@ -107,6 +109,7 @@ class PlaybackBuilder<V extends ProtocolTypes> {
   readonly #name: Name;
   readonly #lanes: readonly NodeId[];
   readonly #store: Store<V>;
+  readonly #sheets: SheetRecorder | undefined;
   /** For each lane, the node's card before the first step that is shown. */
   readonly #initialCards = new Map<number, number>();
   #inFlight: readonly MessageInFlight[] = [];
@@ -138,6 +141,7 @@ class PlaybackBuilder<V extends ProtocolTypes> {
     else
       this.#lanes = this.#showsEveryStep ? activeNodes(trace) : selectLanes(this.#baseline.trace, involved);
     this.#store = options.store ?? new Store(this.#phrases, names);
+    this.#sheets = options.picture === "sheet" ? new SheetRecorder(this.#baseline.trace, options) : undefined;
   }
 
   /** The protocol, if its steps may be tried on altered states. That of a counterexample may be a solution under examination. */
@@ -157,7 +161,10 @@ class PlaybackBuilder<V extends ProtocolTypes> {
       const view = localView(this.#baseline, turn.taken);
       return {
         ...turn,
-        seen: { ...localPlayback(view, turn.taken.node, this.#phrases, from), ...this.#timing(view) },
+        seen: {
+          ...localPlayback(view, turn.taken.node, this.#phrases, from, this.#sheets),
+          ...this.#timing(view),
+        },
       };
     });
     // Register the values of the local view first, so that they keep their colours when the whole run is revealed.
@@ -192,6 +199,7 @@ class PlaybackBuilder<V extends ProtocolTypes> {
       ),
       inFlight: this.#inFlight,
       situations: this.#situations,
+      ...(this.#sheets && { votes: this.#sheets.votes(this.#situations.length) }),
       ...this.#timing(this.#baseline),
       ...(this.#isCounterexample && { isCounterexample: true as const }),
       ...(diagnose && { isRiddle: true as const }),
@@ -263,6 +271,8 @@ class PlaybackBuilder<V extends ProtocolTypes> {
     const tooLate = doomed === null || from === 0 ? doomed : Math.max(doomed, answer!.event);
     // Do not mark the last step, whose ending already reports the violation.
     const isMarked = steps.slice(0, -1).some(({ event }) => event === tooLate);
+    const first = this.#situations.length;
+    this.#sheets?.add({ trace, steps: steps.map(({ event }, index) => ({ event, to: first + index })) });
     let at = from;
     for (const { move, event } of steps) {
       const to = this.#situations.push({ moves: [] }) - 1;

@@ -1,11 +1,13 @@
 /** The pictures of a run on a slide. Each fills the room that the words around it leave. */
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { type Move, type Playback, type Situation } from "../../../figures/index.ts";
+import { votesAt, type Move, type Playback, type Situation } from "../../../figures/index.ts";
+import { describeSheet, drawTable, layOutSheet } from "../../../figures/sheet/index.ts";
 import { layOutSlide, planRows, type Frame, type Item } from "../../../figures/stage/index.ts";
 import { Shadow } from "../board/shadow.tsx";
 import { Diagram } from "../player/diagram.tsx";
 import listingCss from "../player/listing.css?inline";
+import { SheetSvg } from "../player/sheet-svg.tsx";
 import { Stage } from "../stage/stage.tsx";
 import runCss from "./run.css?inline";
 
@@ -43,6 +45,23 @@ export function FreeSpace({ children }: { readonly children: (size: Size) => Com
   );
 }
 
+/** From the height that a box has in a lesson to the least in which a vote fits. */
+const boxHeights = [35, 31, 27, 24, 22];
+const verdictHeight = 52;
+
+/** The run's sheet, if it has one that fits. The words on the slide take the place of the sentences about its red marks. */
+function sheetIn(size: Size, playback: Playback, moves: readonly Move[], step: number) {
+  const votes = votesAt(playback, moves, step);
+  if (votes === undefined) return undefined;
+  return boxHeights
+    .map((boxHeight) => {
+      const layout = layOutSheet(votes.sheet, size.width, true, boxHeight);
+      const bottom = (layout.lines?.at(-1)?.top ?? 0) + layout.y(votes.sheet.rows.length);
+      return { ...layout, ...votes, notes: [], height: bottom + (playback.isFog ? 0 : verdictHeight) };
+    })
+    .find(({ height }) => height <= size.height);
+}
+
 interface RunPictureProps {
   readonly size: Size;
   readonly playback: Playback;
@@ -56,7 +75,7 @@ interface RunPictureProps {
 
 const zooms = [1.3, 1.15, 1];
 
-/** The stage if it fits, and otherwise the space-time diagram. */
+/** The sheet or else the stage if it fits, and otherwise the space-time diagram. */
 export function RunPicture({ size, playback, moves, step, stage, answered, reveal }: RunPictureProps) {
   const fitted = useMemo(() => {
     if (stage === null) return null;
@@ -75,6 +94,13 @@ export function RunPicture({ size, playback, moves, step, stage, answered, revea
     }
     return best;
   }, [playback, moves, size, stage?.steps]);
+  const scene = sheetIn(size, playback, moves, step);
+  if (scene)
+    return (
+      <div class="run-sheet" role="img" aria-label={`A vote sheet. ${describeSheet(scene.sheet).join(" ")}`}>
+        <SheetSvg width={scene.width} height={scene.height} svg={drawTable(scene)} />
+      </div>
+    );
   if (stage && fitted)
     return (
       <div style={{ height: `${fitted.zoom * fitted.layout.height}px` }}>

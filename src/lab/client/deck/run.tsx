@@ -1,6 +1,6 @@
 /** The slides of a recorded run: one to step through, a game, or the attacks on a listing. */
 import { useMemo, useState } from "preact/hooks";
-import { sheetAt, type Playback, type Strike } from "../../../figures/index.ts";
+import { votesAt, type Playback, type Strike } from "../../../figures/index.ts";
 import { itemsAt, opensOnDiagram, rowsAt } from "../../../figures/stage/index.ts";
 import { letterOf } from "../../shared/deck/slide.ts";
 import { FittedSheet } from "../player/fitted-sheet.tsx";
@@ -195,22 +195,15 @@ function Attacks({ playback, strikes, clicker }: Props & { readonly strikes: rea
 function Attack({ attack: playback, method, clicker }: Strike & Pick<Props, "clicker">) {
   const run = useRun(playback);
   const listing = playback.listing!;
-  const { sheets, turn = 1 } = listing;
+  const { turn = 1 } = listing;
   const { length } = run.moves;
   const [step] = useBeats(clicker, length, { first: Math.min(turn, length) });
   useStatus(clicker, `step ${step} of ${length}`);
+  const votes = votesAt(playback, run.moves, step);
   const handled = listing.steps[step - 1] ?? { ran: [] };
   return (
     <div class="halves">
-      {sheets ? (
-        <FittedSheet
-          sheet={sheetAt(sheets, step)}
-          last={sheetAt(sheets, sheets.frames.length - 1)}
-          values={playback.values}
-        />
-      ) : (
-        <Picture {...run} step={step} stageFrom={null} />
-      )}
+      {votes ? <FittedSheet {...votes} /> : <Picture {...run} step={step} stageFrom={null} />}
       <Fit max={15}>
         <Told {...run} step={step} />
         {step === length && <p class="ending harmful">{playback.title}</p>}

@@ -1,23 +1,16 @@
 /** The views of an attack on a lesson's listing: the handler of the current step, and the vote sheet. */
 import type { ComponentChildren } from "preact";
-import { useMemo } from "preact/hooks";
-import { sheetAt, type Listing, type Method, type Playback } from "../../../figures/index.ts";
-import { FittedSheet } from "./fitted-sheet.tsx";
+import type { Listing, Method, Playback } from "../../../figures/index.ts";
 import { Coloured } from "./panels.tsx";
 import type { Position } from "./position.ts";
-import { RunStage } from "./run-stage.tsx";
+import { SheetOrStage } from "./run-stage.tsx";
 
 export function ListingView({ listing, ...position }: Position & { readonly listing: Listing }) {
-  const { step, playback } = position;
-  const { sheets, steps } = listing;
-  const last = useMemo(() => sheets && sheetAt(sheets, sheets.frames.length - 1), [sheets]);
+  const { step } = position;
+  const { steps } = listing;
   return (
     <div class="beside">
-      {sheets && last ? (
-        <FittedSheet sheet={sheetAt(sheets, step)} last={last} values={playback.values} />
-      ) : (
-        <RunStage {...position} hasOnlyCards={false} />
-      )}
+      <SheetOrStage {...position} />
       {/* All steps share one cell of a grid, so that the controls below stay in place. */}
       <div class="handlers">
         {steps.map((handled, index) => (

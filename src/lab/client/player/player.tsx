@@ -10,7 +10,7 @@ import { AttackEnd, ListingView, StruckLine } from "./listing.tsx";
 import { Narration } from "./narration.tsx";
 import { Events, Question, SpotTheBug } from "./panels.tsx";
 import { usePosition, type GameMemory, type Position } from "./position.ts";
-import { RunStage } from "./run-stage.tsx";
+import { RunStage, SheetOrStage } from "./run-stage.tsx";
 import { Story } from "./story.tsx";
 
 export interface PlayerProps {
@@ -37,7 +37,7 @@ export function Player(props: PlayerProps) {
   const { text, onKeyDown, onClickCapture } = useKeyboard(position);
   const move = moves[step - 1] ?? null;
   useEffect(() => onStep?.(move, step), [move, step]);
-  const { debug, listing, breach: broken } = playback;
+  const { debug, listing, votes, breach: broken } = playback;
   const [wantsDiagram, setWantsDiagram] = useState<boolean | null>(null);
   // Paper cannot be stepped through, so it gets a whole run as a diagram.
   useListeners(
@@ -46,7 +46,8 @@ export function Player(props: PlayerProps) {
     },
     [playback],
   );
-  const isDiagram = debug !== undefined || (!listing && (wantsDiagram ?? opensOnDiagram(playback, moves)));
+  const isDiagram =
+    debug !== undefined || (!listing && (wantsDiagram ?? (!votes && opensOnDiagram(playback, moves))));
   const hasRun = !listing || moves.length > 0;
   return (
     <section
@@ -63,7 +64,9 @@ export function Player(props: PlayerProps) {
       {broken && <BrokenRuleView {...broken} />}
       {isDiagram && <Diagram {...position} />}
       {listing && hasRun && <ListingView {...position} listing={listing} />}
-      {!debug && !listing && <RunStage {...position} hasOnlyCards={isDiagram} />}
+      {!debug &&
+        !listing &&
+        (isDiagram ? <RunStage {...position} hasOnlyCards /> : <SheetOrStage {...position} />)}
       {debug && (
         <Bar {...position}>
           <FullScreenButton />
@@ -83,7 +86,7 @@ export function Player(props: PlayerProps) {
         <Bar {...position}>
           {!listing && (
             <button type="button" class="switch" onClick={() => setWantsDiagram(!isDiagram)}>
-              {isDiagram ? "Stage" : "Diagram"}
+              {isDiagram ? (votes ? "Sheet" : "Stage") : "Diagram"}
             </button>
           )}
         </Bar>

@@ -1,12 +1,21 @@
 import { useMemo, useRef } from "preact/hooks";
+import { votesAt } from "../../../figures/index.ts";
 import { itemsAt, layOutCards, layOutStage, planRows, rowsAt } from "../../../figures/stage/index.ts";
 import { formatCount } from "../../../text/index.ts";
 import { Stage } from "../stage/stage.tsx";
 import { useWidth } from "../ui/use-width.ts";
+import { FittedSheet } from "./fitted-sheet.tsx";
 import type { Position } from "./position.ts";
 
 /** On a phone, this leaves room for the narration and the controls. */
 const preferredHeight = 480;
+
+/** The picture on which the run is played. */
+export function SheetOrStage(position: Position) {
+  const { playback, moves, step } = position;
+  const votes = useMemo(() => votesAt(playback, moves, step), [playback, moves, step]);
+  return votes ? <FittedSheet {...votes} /> : <RunStage {...position} hasOnlyCards={false} />;
+}
 
 /** The stage at the player's current step. Below the diagram, which shows the messages, it has only the cards. */
 export function RunStage({

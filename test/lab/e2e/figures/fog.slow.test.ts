@@ -78,7 +78,7 @@ describe(
         const player = page.locator("section.player");
         for (const moves of questionsOf(game)) {
           await player.getByText("your turn").waitFor();
-          for (const name of ["Stage", "Diagram"]) {
+          for (const name of [game.votes ? "Sheet" : "Stage", "Diagram"]) {
             const button = player.getByRole("button", { name, exact: true });
             if (await button.isVisible()) await button.dispatchEvent("click");
             const states = await player.locator(".node > .spoken").allTextContents();
@@ -93,7 +93,7 @@ describe(
               (state, lane) =>
                 !/^you(\.|$)/.test(state) && !(heard.has(lane) && state.startsWith("its promise reported")),
             );
-            // The diagram comes without the cards of hidden nodes.
+            // The sheet and the diagram come without the cards of hidden nodes.
             expect(new Set(others), cell).toEqual(new Set(name === "Stage" ? ["you cannot see this"] : []));
             const seen = `${await player.textContent()} ${await player.ariaSnapshot()}`;
             for (const secret of secretsOf(game, moves)) expect(seen, cell).not.toContain(secret);

@@ -37,11 +37,17 @@ export const noOp = "no-op";
 /** Two shades of grey. */
 export const [neutralHue, noOpHue] = [-2, -3];
 
-/** A log has more values than there are colours, and those that are left over are grey rather than mistaken for others. */
+/** Two colours that only a log has. */
+export const [brownHue, tealHue] = [-4, -5];
+const logHues = [...Array(palette).keys(), brownHue, tealHue];
+
+/** A log may have more values than there are colours, and those that are left over are grey rather than mistaken for others. */
 export function hueInLog(values: readonly string[], value: string): number {
   if (value === noOp) return noOpHue;
   const hue = hueAmong(values, value);
-  return hue === -1 || hue >= palette ? neutralHue : hue;
+  // Beside a pinned value, the spare hues skip the pinned colours of each round.
+  const skipped = hue >= palette && values.some((other) => pinnedHue(other) !== -1) ? pinned.length : 0;
+  return logHues[hue - skipped] ?? neutralHue;
 }
 
 /**
@@ -51,7 +57,7 @@ export function hueInLog(values: readonly string[], value: string): number {
  */
 export function inOrderOfHues(values: readonly string[], rivals: ReadonlySet<string>): readonly string[] {
   const others = values.filter((value) => value !== noOp && pinnedHue(value) === -1);
-  const room = values.some((value) => pinnedHue(value) !== -1) ? palette - pinned.length : palette;
+  const room = logHues.length - (values.some((value) => pinnedHue(value) !== -1) ? pinned.length : 0);
   const coloured = others.toSorted((a, b) => Number(rivals.has(a)) - Number(rivals.has(b))).slice(-room);
   return [...new Set([...others.filter((value) => coloured.includes(value)), ...values])];
 }

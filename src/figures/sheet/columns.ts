@@ -134,7 +134,7 @@ function drawCell({ state, isNew }: Box, frame: Frame, { column, scene }: Place)
 }
 
 function drawPromise(box: Box, { x, y, height }: Frame, { row, column, scene }: Place): string {
-  if (!isPromiseDrawn(box, scene.sheet.columns[column]!, scene.sheet)) return "";
+  if (!isPromiseDrawn(row, scene.sheet.columns[column]!, scene.sheet)) return "";
   const { isCounted, reports } = box.promise!;
   const at = { x: x + 1, y: y + height / 2 };
   const bracket = bar(isCounted, at, height - 2);
@@ -167,9 +167,9 @@ function drawContents(box: Box, { x, y, width, height }: Frame, { row, column, s
   if (waiting !== undefined) return wordPill("sent", terms[waiting.kind], middle, width - 6);
   const isCrossed = scene.sheet.columns.slice(column + 1).some((later) => {
     const { isCounted, reports } = later.boxes[row]!.promise ?? {};
-    return isCounted && (reports ?? column) < column && isPromiseDrawn(later.boxes[row]!, later, scene.sheet);
+    return isCounted && (reports ?? column) < column && isPromiseDrawn(row, later, scene.sheet);
   });
-  const isPromised = !scene.isNarrow && isPromiseDrawn(box, scene.sheet.columns[column]!, scene.sheet);
+  const isPromised = !scene.isNarrow && isPromiseDrawn(row, scene.sheet.columns[column]!, scene.sheet);
   const words = isRefused ? "✕ refused" : state === "closed" ? "closed" : isPromised ? terms.promised : "";
   return centred(
     `${isRefused ? "bad" : "soft"}${state === "closed" ? " halo" : ""}`,
@@ -187,7 +187,5 @@ function drawOutline(
 ): string {
   if (ring !== undefined) return outlined(ring.isWarning ? "ring mistake" : "ring", frame, ring.text, width);
   if (fault === undefined) return "";
-  const words = brokenRuleText(fault, sheet);
-  const isOmitted = isTight || (isNarrow && textWidth(words, 11) > frame.width + 16);
-  return outlined("breach", frame, isOmitted ? "" : words, width);
+  return outlined("breach", frame, isTight || isNarrow ? "" : brokenRuleText(fault, sheet), width);
 }

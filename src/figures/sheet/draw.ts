@@ -8,7 +8,7 @@ import { sheetStyle } from "./marks.ts";
 import type { Sheet } from "./sheet.ts";
 import type { Scene } from "./columns.ts";
 import { drawTable, heightOf } from "./table.ts";
-import { describeBrokenRules } from "./words.ts";
+import { describeBrokenRules, describeRest } from "./words.ts";
 
 export interface SheetLook extends Pick<Scene, "values"> {
   readonly title: string;
@@ -18,11 +18,12 @@ export interface SheetLook extends Pick<Scene, "values"> {
 
 export function drawSheet(sheet: Sheet, { title, alt, width: maxWidth, values }: SheetLook): string {
   const scene: Scene = { ...layOutSheet(sheet, maxWidth), sheet, values };
-  const { width, shown } = scene;
+  const { width, omitted, rest } = scene;
   const heading = drawHeading({ title, subtitle: undefined, legend: legendOf(scene) }, width);
   const top = heading.bottom + 8;
+  const notes = [rest && describeRest(rest), noteOn(omitted)];
   const caption = drawCaption(
-    [scene.isTight ? describeBrokenRules(sheet) : undefined, noteOn(sheet.columns.length - shown.length)],
+    [scene.isTight ? describeBrokenRules(sheet) : undefined, notes.filter(Boolean).join(" ")],
     top + heightOf(scene),
     width,
   );

@@ -1,6 +1,6 @@
 import { fitText, textWidth, wrapText } from "../space-time/svg.ts";
 import type { Frame } from "./marks.ts";
-import { columnsIn, isProposersView, type Column, type Sheet, type Slot } from "./sheet.ts";
+import { columnsIn, isPromiseDrawn, isProposersView, type Column, type Sheet, type Slot } from "./sheet.ts";
 import { describeFaultsInLog } from "./words.ts";
 
 /** Where the boxes of a sheet go, in pixels. */
@@ -11,6 +11,8 @@ export interface SheetLayout {
   readonly inset: number;
   /** The indices of the columns that are drawn. */
   readonly shown: readonly number[];
+  /** How many columns there was no room for. */
+  readonly omitted: number;
   readonly names: readonly string[];
   readonly boxWidth: number;
   readonly boxHeight: number;
@@ -22,6 +24,8 @@ export interface SheetLayout {
   readonly isNarrow?: boolean;
   /** The slots of a log wrap like lines of music. */
   readonly lines?: readonly Line[];
+  /** If a figure of a log wraps, its unused slots get a few words instead of empty boxes. */
+  readonly rest?: Slot | undefined;
   /** The sentences about a log's red marks, wrapped to stand below its last line. */
   readonly notes?: readonly string[];
   readonly x: (column: number) => number;
@@ -43,6 +47,8 @@ export interface Panel {
   readonly shown: readonly number[];
   readonly x: number;
   readonly width: number;
+  /** The middle of its ballots' columns. */
+  readonly middle: number;
 }
 
 const margin = 16;
@@ -65,7 +71,8 @@ export function layOutSheet(
   const inset = isLive ? 2 : margin;
   const left = inset + 6 + Math.max(textWidth("restarted", 11), ...names.map((name) => textWidth(name, 14)));
   const room = maxWidth - left - margin / 2;
-  if (sheet.slots !== undefined) return layOutLog(sheet, { names, inset, boxHeight, left, room, isLive });
+  if (sheet.slots !== undefined)
+    return layOutLog(sheet, { names, inset, boxHeight, left: left + 3, room: room - 3, isLive });
   const shown = mostInteresting([...columns.keys()], columns, Math.floor(room / minPitch));
   const pitch = Math.min(maxPitch, room / shown.length);
   const gap = pitch < 110 ? 12 : 20;
@@ -80,6 +87,7 @@ export function layOutSheet(
     height: y(rows.length) + footHeight,
     inset,
     shown,
+    omitted: columns.length - shown.length,
     names,
     boxWidth: pitch - gap,
     boxHeight,
@@ -105,8 +113,13 @@ interface Page extends Pick<SheetLayout, "names" | "inset" | "boxHeight"> {
 function layOutLog(sheet: Sheet, page: Page): SheetLayout {
   const { names, inset, boxHeight, left, room, isLive } = page;
   const { rows, columns } = sheet;
-  const { pitch, wrapped } = wrapSlots(sheet, page);
-  const gap = pitch < 110 ? 10 : 16;
+  const slots = sheet.slots!;
+  const whole = wrapSlots(slots, sheet, page);
+  const isAbridged = whole.wrapped.length > 1 && !isLive && !isProposersView(sheet);
+  const rest = isAbridged ? slots.find(({ isRest }) => isRest) : undefined;
+  const drawn = slots.filter((slot) => slot !== rest);
+  const { pitch, wrapped } = rest === undefined ? whole : wrapSlots(drawn, sheet, page);
+  const gap = pitch < 110 && !hasBrackets(sheet, isLive) ? 10 : 16;
   const headHeight = isLive || columns.some(({ fault, status }) => fault ?? status === "crashed") ? 68 : 56;
   const y = (row: number): number => headHeight + row * (boxHeight + rowGap);
   const lineHeight = slotTitleHeight + y(rows.length) + slotFootHeight;
@@ -121,8 +134,9 @@ function layOutLog(sheet: Sheet, page: Page): SheetLayout {
   const right = Math.max(left, ...wrapped.flat().map(({ x, width }) => x + width));
   const width = Math.min(left + room, Math.max(isLive ? 0 : 520, Math.ceil(right))) + margin / 2;
   const faults = describeFaultsInLog(sheet);
-  const notes = [...faults.slice(0, maxNotes), ...(faults.length > maxNotes ? ["…"] : [])].flatMap(
-    (sentence) => wrapText(sentence, 12, width - 2 * inset),
+  const more = faults.length > maxNotes ? [`… and ${faults.length - maxNotes} more.`] : [];
+  const notes = [...faults.slice(0, maxNotes), ...more].flatMap((sentence) =>
+    wrapText(sentence, 12, width - 2 * inset),
   );
   const x = (column: number): number => corners.get(column)?.x ?? -pitch;
   return {
@@ -132,11 +146,13 @@ function layOutLog(sheet: Sheet, page: Page): SheetLayout {
     boxHeight,
     gap,
     lines,
+    rest,
     notes,
     x,
     y,
     height: lines.length * lineHeight + notes.length * noteHeight + 4,
     shown: [...corners.keys()],
+    omitted: drawn.flatMap((slot) => columnsIn(slot, sheet)).length - corners.size,
     boxWidth: pitch - gap,
     isTight: false,
     isNarrow: pitch < Math.max(110, wordsWidthIn(sheet, isLive, 14) + 50),
@@ -158,13 +174,19 @@ const wordsWidthIn = ({ columns }: Sheet, isLive: boolean, size: number): number
     ),
   );
 
+/** A promise in a box needs room for its arrow. On a live sheet, a new one must move nothing. */
+const hasBrackets = (sheet: Sheet, isLive: boolean): boolean =>
+  isProposersView(sheet) ||
+  (!isLive &&
+    sheet.columns.some((column) => column.boxes.some((_, row) => isPromiseDrawn(row, column, sheet))));
+
 /** Fills each line with as many slots as stay legible, and then widens all columns alike. */
-function wrapSlots(sheet: Sheet, { left, room, isLive, boxHeight }: Page) {
+function wrapSlots(slots: readonly Slot[], sheet: Sheet, { left, room, isLive, boxHeight }: Page) {
   const isLeaders = isProposersView(sheet);
-  // A leader's view needs room for arrows, and a game for the words on its buttons.
-  const padding = boxHeight === boxHeights.tapped ? 46 : isLeaders ? 34 : 18;
+  // A game needs room for the words on its buttons.
+  const padding = boxHeight === boxHeights.tapped ? 46 : hasBrackets(sheet, isLive) ? 34 : 18;
   const least = padding + Math.min(110, Math.max(43, wordsWidthIn(sheet, isLive, 11)));
-  const sized = sheet.slots!.map((slot) => {
+  const sized = slots.map((slot) => {
     const shown = mostInteresting(
       columnsIn(slot, sheet),
       sheet.columns,
@@ -190,7 +212,13 @@ function wrapSlots(sheet: Sheet, { left, room, isLive, boxHeight }: Page) {
   const wrapped = lines.map((line) => {
     let next = left;
     return line.map(({ slot, shown, count, extra }): Panel => {
-      const panel = { slot, shown, x: next, width: count * pitch + extra };
+      const panel = {
+        slot,
+        shown,
+        x: next,
+        width: count * pitch + extra,
+        middle: next + (count * pitch) / 2,
+      };
       next += panel.width + slotGap;
       return panel;
     });

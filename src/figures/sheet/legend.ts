@@ -1,7 +1,7 @@
-import { hueAmong, neutralHue } from "../hues.ts";
+import { hueAmong } from "../hues.ts";
 import type { LegendEntry } from "../space-time/canvas.ts";
 import { fitText, group } from "../space-time/svg.ts";
-import { around, arrow, bar, centred, hatching, rect, shape, tick } from "./marks.ts";
+import { around, arrow, bar, centred, hatching, rect, shape } from "./marks.ts";
 import type { Scene } from "./columns.ts";
 import { isPromiseDrawn } from "./sheet.ts";
 import { termsOf } from "./words.ts";
@@ -14,9 +14,8 @@ export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = fals
   const columns = shown.map((column) => sheet.columns[column]!);
   const boxes = columns.flatMap((column) => column.boxes);
   const promises = columns.flatMap((column) =>
-    column.boxes.flatMap((box) => (isPromiseDrawn(box, column, sheet) ? box.promise! : [])),
+    column.boxes.flatMap((box, row) => (isPromiseDrawn(row, column, sheet) ? box.promise! : [])),
   );
-  const applied = sheet.slots?.flatMap((slot) => slot.applied) ?? [];
   const votes = boxes.flatMap((box) => box.votes);
   const drawn = new Set([...columns.flatMap(({ proposed }) => proposed), ...votes]);
   const middle = { x: 20, y: 0 };
@@ -40,7 +39,7 @@ export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = fals
     ],
     [
       promises.some(({ isCounted }) => isCounted) || sheet.rows.some(({ promised }) => promised),
-      bar(true, middle, 16),
+      sheet.slots === undefined ? bar(true, middle, 16) : group("standing", [bar(true, middle, 11)]),
       sheet.slots === undefined ? word : "promise, for all slots",
     ],
     [promises.some(({ isCounted }) => !isCounted), bar(false, middle, 16), `${word}, not heard in time`],
@@ -53,11 +52,6 @@ export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = fals
       boxes.some(({ state }) => state === "unknown"),
       centred("soft", middle, 16, "?"),
       sheet.rows.some(({ isUnseen }) => isUnseen) ? "unknown to you" : "unknown to the proposer",
-    ],
-    [
-      applied.some((one) => one?.isUnchosen),
-      group("breach", [rect("rim", around(middle, 24, 17), 6)]) + tick(neutralHue, middle),
-      "applied, but not chosen",
     ],
     [boxes.some(({ isNew }) => isNew), rect("cell latest", around(middle, 26, 16), 4), "latest move"],
   ];

@@ -1,5 +1,5 @@
 /** The marks from which a sheet is drawn. Values differ in shape and word as well as in colour. */
-import { colourIndex, neutralHue, noOpHue, shapeIndex } from "../hues.ts";
+import { brownHue, colourIndex, neutralHue, noOpHue, shapeIndex, tealHue } from "../hues.ts";
 import { element, fitText, group, round, text, textWidth, type Point } from "../space-time/svg.ts";
 
 export interface Frame extends Point {
@@ -37,18 +37,20 @@ const shapes = [
   "M0 1.15 1.15-.95H-1.15Z",
 ];
 
-const greys = new Map([
+const logLooks = new Map([
+  [brownHue, { className: "brown", d: "M-.4-1.1H.4V-.4H1.1V.4H.4V1.1H-.4V.4H-1.1V-.4H-.4Z" }],
+  [tealHue, { className: "teal", d: "M-.9-1.15 1.15 0-.9 1.15Z" }],
   [neutralHue, { className: "neutral", d: "M-1 0-.5-.9H.5L1 0 .5.9H-.5Z" }],
   [noOpHue, { className: "no-op", d: "M-1-.3H1V.3H-1Z" }],
 ]);
 
-export const hueClass = (hue: number): string => greys.get(hue)?.className ?? `hue${colourIndex(hue)}`;
+export const hueClass = (hue: number): string => logLooks.get(hue)?.className ?? `hue${colourIndex(hue)}`;
 
 export const shape = (hue: number, { x, y }: Point, radius: number): string =>
   element("path", {
     class: `shape ${hueClass(hue)}`,
     transform: `translate(${round(x)} ${round(y)}) scale(${radius})`,
-    d: greys.get(hue)?.d ?? shapes[shapeIndex(hue)],
+    d: logLooks.get(hue)?.d ?? shapes[shapeIndex(hue)],
   });
 
 /**
@@ -183,6 +185,7 @@ text{font-weight:600}.mid{text-anchor:middle}
 .ring{color:color-mix(in srgb,#8a4fd8 70%,var(--ink))}.breach,.ring.mistake{color:var(--fault)}
 .breach,.ring{fill:currentColor}.breach text,.ring text{fill:var(--paper)}
 .rim{fill:none;stroke:currentColor;stroke-width:3}
+.brown{color:color-mix(in srgb,#9c6b4a 70%,var(--ink))}.teal{color:color-mix(in srgb,#00a5b5 70%,var(--ink))}
 .neutral,.no-op{color:var(--muted)}.cast.no-op .lozenge{fill:var(--faint)}
 .cast.no-op text,.cast.no-op .shape{fill:var(--ink)}
 .check{stroke:var(--paper);stroke-width:2}.no-op .check{stroke:var(--ink)}

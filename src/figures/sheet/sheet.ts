@@ -145,17 +145,15 @@ export const isProposersView = ({ columns }: Sheet): boolean =>
   columns.some(({ status }) => status === "asking");
 
 /** An observer of a log sees each promise once, beside its node's name, unless it explains a red mark or the latest move. */
-export function isPromiseDrawn(
-  { promise, isNew }: Box,
-  { slot, status }: Column,
-  { columns }: Sheet,
-): boolean {
-  if (promise === undefined) return false;
-  if (slot === undefined || status === "asking" || isNew) return true;
-  return columns.some(
-    (column) =>
-      column.slot === slot && [column, ...column.boxes].some(({ fault }) => fault && "column" in fault),
-  );
+export function isPromiseDrawn(row: number, column: Column, { columns }: Sheet): boolean {
+  const box = column.boxes[row]!;
+  if (box.promise === undefined) return false;
+  if (column.slot === undefined || column.status === "asking" || box.isNew) return true;
+  if (column.fault?.kind === "rash" || box.fault?.kind === "hidden") return true;
+  return columns.some(({ boxes }) => {
+    const { fault } = boxes[row]!;
+    return fault?.kind === "late" && columns[fault.column] === column;
+  });
 }
 
 export const withColumn = (sheet: Sheet, column: number, change: Partial<Column>): Sheet => ({

@@ -26,7 +26,7 @@ function drawLine({ top, panels }: Line, whole: Scene): string {
     },
   };
   return element("g", { transform: `translate(0 ${round(top)})` }, [
-    ...panels.map((panel) => drawTitle(panel) + drawVerdict(panel, scene)),
+    ...panels.map((panel) => drawTitle(panel, scene) + drawVerdict(panel, scene)),
     drawColumns(scene, drawWin),
     ...panels.map((panel) => drawApplied(panel, scene)),
   ]);
@@ -34,19 +34,26 @@ function drawLine({ top, panels }: Line, whole: Scene): string {
 
 const bottomOf = ({ y, sheet }: Scene): number => y(sheet.rows.length) - 4;
 
-const drawTitle = ({ slot, x, width }: Panel): string =>
-  centred(slot.verdict.kind === "free" ? "soft" : "", { x: x + width / 2, y: -17 }, 13, slotTitleOf(slot)) +
-  element("path", { class: "brace", d: `M${round(x)} -3v-4h${round(width)}v4` });
+function drawTitle(panel: Panel, scene: Scene): string {
+  const { slot, x, width, middle } = panel;
+  const span = hasTicks(panel, scene) ? width : 2 * (middle - x);
+  return (
+    centred(slot.verdict.kind === "free" ? "soft" : "", { x: middle, y: -17 }, 13, slotTitleOf(slot)) +
+    element("path", { class: "brace", d: `M${round(x)} -3v-4h${round(span)}v4` })
+  );
+}
+
+const hasTicks = ({ slot }: Panel, { sheet }: Scene): boolean => !slot.isRest && !isProposersView(sheet);
 
 function drawWin({ verdict: { kind, values } }: Column, index: number, scene: Scene): string {
   const frame = { x: scene.x(index) - 3, y: 1, width: scene.boxWidth + 6, height: bottomOf(scene) - 2 };
   return kind === "chosen" ? rect(`won ${hueClass(hueIn(scene, values[0]!))}`, frame, 11) : "";
 }
 
-function drawVerdict({ slot, x, width }: Panel, scene: Scene): string {
+function drawVerdict({ slot, x, width, middle }: Panel, scene: Scene): string {
   const { kind, values } = slot.verdict;
   const { main, detail } = slotFootOf(slot, scene.sheet);
-  const at = { x: x + width / 2, y: bottomOf(scene) + 19 };
+  const at = { x: middle, y: bottomOf(scene) + 19 };
   const write = (className: string, y: number, size: number, words: string): string => {
     const fitting = textWidth(words, size) <= width ? size : 11;
     return centred(className, { ...at, y }, fitting, fitText(words, fitting, width + 10));
@@ -60,8 +67,9 @@ function drawVerdict({ slot, x, width }: Panel, scene: Scene): string {
   return rect("hole", frame, 11) + wordPill("begin", main, at, 60) + below;
 }
 
-function drawApplied({ slot, x, width }: Panel, scene: Scene): string {
-  if (slot.isRest || isProposersView(scene.sheet)) return "";
+function drawApplied(panel: Panel, scene: Scene): string {
+  if (!hasTicks(panel, scene)) return "";
+  const { slot, x, width } = panel;
   const { y, boxHeight } = scene;
   const middle = x + width - appliedWidth / 2;
   const head = element("g", { transform: `translate(${round(middle + 4)} ${y(0) - 6}) rotate(-90)` }, [

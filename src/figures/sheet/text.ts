@@ -3,13 +3,13 @@ import { formatCount } from "../../text/index.ts";
 import { tableText } from "../mime.ts";
 import { layOutSheet } from "./layout.ts";
 import type { Box, Column, Sheet, Slot } from "./sheet.ts";
-import { brokenRuleText, describeFaultsInLog, describeVerdict, footOf } from "./words.ts";
+import { brokenRuleText, describeFaultsInLog, describeRest, describeVerdict, footOf } from "./words.ts";
 
 /** The width in pixels of a picture that has room for five columns, of one decision or of a slot. */
 const [width, logWidth] = [330, 400];
 
 export function sheetText(sheet: Sheet): readonly string[] {
-  const { shown, lines } = layOutSheet(sheet, sheet.slots === undefined ? width : logWidth);
+  const { shown, omitted, lines, rest } = layOutSheet(sheet, sheet.slots === undefined ? width : logWidth);
   const tables =
     lines === undefined
       ? tableOf(shown, sheet)
@@ -17,9 +17,9 @@ export function sheetText(sheet: Sheet): readonly string[] {
           ...lines
             .flatMap(({ panels }) => panels)
             .flatMap(({ slot, shown: own }) => [describeVerdict(slot, sheet), ...tableOf(own, sheet, slot)]),
+          ...(rest === undefined ? [] : [describeRest(rest)]),
           ...describeFaultsInLog(sheet),
         ];
-  const omitted = sheet.columns.length - shown.length;
   return [...tables, ...(omitted > 0 ? [`… and ${formatCount(omitted, "other ballot")}`] : [])];
 }
 

@@ -114,6 +114,8 @@ export function footOf({ verdict: { kind, values, because, needs }, boxes }: Col
 export const slotTitleOf = ({ number, isRest }: Slot): string =>
   isRest ? `slots ${number}, ${number + 1}, …` : `slot ${number}`;
 
+export const describeRest = ({ number }: Slot): string => `The slots from ${number} onwards are free.`;
+
 /** What stands below a slot. A leader is also told what to propose there. */
 export function slotFootOf({ verdict: { kind, values } }: Slot, sheet: Sheet): Omit<Foot, "sign"> {
   const isLeaders = isProposersView(sheet);
@@ -143,12 +145,12 @@ export const describeFaultsInLog = (sheet: Sheet): readonly string[] =>
   sheet.slots!.flatMap((slot) => [
     ...columnsIn(slot, sheet).flatMap((index) => {
       const column = sheet.columns[index]!;
-      return [column, ...column.boxes].flatMap(({ fault }, nth) => {
-        if (fault === undefined) return [];
-        if (fault.kind === "announced") return describeAnnouncement(column, fault.applied);
-        const subject = nth === 0 ? "the proposal" : sheet.rows[nth - 1]!.name;
-        return `Slot ${slot.number}, ${subject} at ${column.label}: ${brokenRuleText(fault, sheet)}.`;
-      });
+      return [
+        ...(column.fault === undefined ? [] : [describeLeadersFault(column.fault, column, sheet)]),
+        ...column.boxes.flatMap(({ fault }, row) =>
+          fault === undefined ? [] : `${sheet.rows[row]!.name} ${describeVotersFault(fault, column, sheet)}.`,
+        ),
+      ];
     }),
     ...[
       ...groupedBy([...sheet.rows.keys()], (row) => slot.applied[row]?.isUnchosen && slot.applied[row].value),
@@ -159,11 +161,28 @@ export const describeFaultsInLog = (sheet: Sheet): readonly string[] =>
     ),
   ]);
 
-function describeAnnouncement({ owner, label, slot, proposed }: Column, applied: string | null): string {
+function describeLeadersFault(fault: BrokenRuleInColumn, column: Column, { columns }: Sheet): string {
+  const { owner, label, slot, proposed } = column;
   const [leader, value] = [owner ?? "The leader", formatList(proposed)];
-  return applied === null || proposed.includes(applied)
-    ? `${leader} announced slot ${slot} under ballot ${label} before ${value} was chosen.`
-    : `${leader} applied ${applied} in slot ${slot}, and then announced the slot under its old ballot ${label}, which had proposed ${value}.`;
+  const proposal = `${leader} proposed ${value} in slot ${slot} at ${label}`;
+  if (fault.kind === "two values") return `${proposal}, but a ballot may have only one value in a slot.`;
+  if (fault.kind === "rash")
+    return fault.value === null
+      ? `${proposal} with too few promises.`
+      : `${proposal}, although ${fault.value} may have been chosen at ${columns[fault.column]!.label}.`;
+  return fault.applied === null || proposed.includes(fault.applied)
+    ? `${proposal}, and announced the slot as chosen before it was.`
+    : `${leader} learned that slot ${slot} holds ${fault.applied}, but went on leading at ${label}. ` +
+        `Its heartbeat therefore covered slot ${slot}, which told its followers that ${value} was chosen.`;
+}
+
+function describeVotersFault(fault: BrokenRuleInBox, { label, slot }: Column, { columns }: Sheet): string {
+  if (fault.kind === "two votes") return `voted for two values in slot ${slot} at ${label}`;
+  const other = columns[fault.column]!.label;
+  if (fault.kind === "hidden")
+    return `promised ${label} without reporting its vote in slot ${slot} at ${other}`;
+  const earlier = `${fault.after === "vote" ? "voting at" : "promising"} ${other}`;
+  return `voted in slot ${slot} at ${label} after ${earlier}${fault.hasRestarted ? " and restarting" : ""}`;
 }
 
 const namesOf = (rows: readonly number[], sheet: Sheet): string =>
@@ -207,7 +226,7 @@ export function describeVerdict(slot: Slot, sheet: Sheet): string {
 }
 
 function describeBoxes(column: Column, sheet: Sheet): string {
-  const groups = groupedBy([...sheet.rows.keys()], (row) => boxInWords(column.boxes[row]!, column, sheet));
+  const groups = groupedBy([...sheet.rows.keys()], (row) => boxInWords(row, column, sheet));
   const contents = [...groups].map(([words, rows]) => `${namesOf(rows, sheet)}: ${words}`);
   return `${headInWords(column, sheet)}. ${contents.join("; ")}.`;
 }
@@ -251,12 +270,13 @@ export function describeFoot(column: Column, sheet: Sheet): string {
 /** @param box one of the sheet's own. */
 export function describeBox(box: Box, sheet: Sheet): string {
   const column = sheet.columns.find(({ boxes }) => boxes.includes(box))!;
-  return inSlot(column, boxInWords(box, column, sheet));
+  return inSlot(column, boxInWords(column.boxes.indexOf(box), column, sheet));
 }
 
-function boxInWords(box: Box, column: Column, sheet: Sheet): string {
+function boxInWords(row: number, column: Column, sheet: Sheet): string {
+  const box = column.boxes[row]!;
   const { votes, state, isRefused } = box;
-  const promise = isPromiseDrawn(box, column, sheet) ? box.promise : undefined;
+  const promise = isPromiseDrawn(row, column, sheet) ? box.promise : undefined;
   const source = sheet.columns[promise?.reports ?? -1];
   const reported = source === undefined ? "" : ` and reported ${source.label || "its vote"}`;
   const parts = [

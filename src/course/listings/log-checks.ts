@@ -16,6 +16,7 @@ import { leftAlone, stuckLog, underNewLeader, type Ending } from "./log-progress
 import { announcedIsChosen, appliedIsChosen, inEachSlot, sessionsWork } from "./log-proof.ts";
 import { logProtocol, type ListedLog } from "./log-protocol.ts";
 import { command, commandInWords, LogCluster, LogHabits, timeout } from "./log-runs.ts";
+import { lateReplies, longLog, type Scenario } from "./log-scenarios.ts";
 import { noRival } from "./no-rival.ts";
 import { asProperties, quorumsIntersect } from "./paxos-checks.ts";
 import { acceptorSteps, oneValueInABallot, proposerSteps, type Rules } from "./paxos-proof.ts";
@@ -162,28 +163,15 @@ function splitQuorums(habits: LogHabits): ScriptedRun | string {
   return quorumsIntersect;
 }
 
-/** Some bugs need unusual data: more than ten slots, rounds that sort differently as strings, and a leader that returns. */
-function longLog(habits: LogHabits, more: readonly unknown[]): ScriptedRun | string {
-  const name = "a log of twelve slots, and rounds from 9 upwards";
+/** Tries runs of three nodes against the steps of the proof. */
+function tried(
+  habits: LogHabits,
+  more: readonly unknown[],
+  { name, outcome, runs }: Scenario,
+): ScriptedRun | string {
   const model = (Class: ProcessClass): Model<V> => withSteps(habits, modelOf(habits, Class, 3, []), more);
-  for (const heard of [
-    [andheri, bandra],
-    [bandra, andheri],
-    [kurla, andheri],
-  ]) {
-    const run = new LogCluster(habits.Class, 3);
-    run.skipTo(andheri, 9);
-    run.elect(andheri, [andheri, kurla]);
-    for (const amount of [1, 2]) run.commit(andheri, habits.pay(amount), [andheri]);
-    run.elect(kurla, [kurla, bandra]);
-    for (let slot = 0; slot < 12; slot++) run.commit(kurla, habits.pay(10 + slot), [kurla, bandra]);
-    run.skipTo(andheri, 12);
-    run.elect(andheri, heard);
-    run.commit(andheri, habits.pay(3), heard);
-    if (playIn(model(habits.Class), run.script).violation !== null)
-      return { name, script: run.script, modelOf: model };
-  }
-  return `Tried ${name}: a new leader adopts every chosen command.`;
+  const run = runs(habits).find(({ script }) => playIn(model(habits.Class), script).violation !== null);
+  return run === undefined ? `Tried ${name}: ${outcome}.` : { name, script: run.script, modelOf: model };
 }
 
 function checksWith(
@@ -197,7 +185,7 @@ function checksWith(
     missing: habits.missing,
     proof: (model) => proofOf(habits, (model.nodes as readonly string[]).length),
     quorums: () => splitQuorums(habits),
-    steps: [() => longLog(habits, more)],
+    steps: [lateReplies, longLog].map((scenario) => () => tried(habits, more, scenario)),
     progress: () => stuckLog(habits, ending, (Class) => modelOf(habits, Class, 3, [])),
   };
 }

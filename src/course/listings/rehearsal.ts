@@ -85,7 +85,7 @@ export class Rehearsal {
     this.#step(node, { kind: "start", persisted: this.#disks.get(node) ?? null });
   }
 
-  /** Delivers a message of a node that does not run the program. */
+  /** Delivers a message that is not in flight: a duplicate, or one of a node that does not run the program. */
   supply(from: NodeId, to: NodeId, message: Message): void {
     this.supplied.push({ from, to, message });
     this.#arrive({ from, to, message });

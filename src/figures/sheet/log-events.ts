@@ -53,16 +53,17 @@ export function actsInSlot(act: Act, slot: number): readonly SheetAct[] {
   return act.kind === "announce" || act.slot !== slot ? [] : [act];
 }
 
+/** The values that an event shows, each with its slot. */
+export function entriesIn(event: LogEvent): readonly { readonly slot: number; readonly value: unknown }[] {
+  if (event.kind !== "send") return event.kind === "decide" ? [event.decision] : [];
+  const { message } = event;
+  if (message.kind === "promise") return message.votes;
+  return "value" in message ? [message] : [];
+}
+
 /** The values of a run, in the order of their hues. */
 export function valuesIn(events: readonly LogEvent[]): readonly string[] {
-  const entries = events.flatMap((event): readonly { readonly slot: number; readonly value: unknown }[] => {
-    if (event.kind !== "send") return event.kind === "decide" ? [event.decision] : [];
-    return event.message.kind === "promise"
-      ? event.message.votes
-      : "value" in event.message
-        ? [event.message]
-        : [];
-  });
+  const entries = events.flatMap(entriesIn);
   const textsOf = (some: typeof entries) => distinct(some.map(({ value }) => formatValue(value, Infinity)));
   const bySlot = [...groupedBy(entries, ({ slot }) => slot).values()].map(textsOf);
   return inOrderOfHues(textsOf(entries), new Set(bySlot.filter((values) => values.length > 1).flat()));

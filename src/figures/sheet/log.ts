@@ -9,10 +9,10 @@ import {
   type History,
   type Log,
 } from "./history.ts";
-import { actsInSlot, logEventsIn, valuesIn, type Act, type LogEvent } from "./log-events.ts";
+import { actsInSlot, entriesIn, logEventsIn, valuesIn, type Act, type LogEvent } from "./log-events.ts";
 import { observersSheet } from "./observer.ts";
 import { proposersSheet } from "./proposer.ts";
-import { distinct, type Column, type Row, type Sheet, type Slot, type SlotVerdict } from "./sheet.ts";
+import { distinct, type Column, type Row, type Sheet, type Slot, type SlotVerdict, type Verdict } from "./sheet.ts";
 
 /** A column of a log's sheet. */
 export interface LogPlace {
@@ -63,22 +63,23 @@ export function readLog(log: Log, lens: LogSheetLens<unknown, unknown>, view: Lo
     event.kind === "send" ? { ...event.message, node: event.node, at } : [],
   );
   const run: Run = { names: log.names, events, sent };
-  const [first, last] = seenBy === undefined ? [0, lastSlotIn(events)] : slotsReportedTo(seenBy, run);
+  const used = distinct(events.flatMap(entriesIn).map(({ slot }) => slot)).toSorted((a, b) => a - b);
+  const [first, last] = seenBy === undefined ? [0, used.at(-1) ?? -1] : slotsReportedTo(seenBy, run);
   const sheets = new Map<number, SlotSheet>();
   const sheetIn = (number: number): SlotSheet =>
     sheets.get(number) ?? sheets.set(number, readSlot(number, run, lens, view)).get(number)!;
   const start = Math.max(first, from);
   const end = Math.min(to, Math.max(last + 1, ...(places ?? []).map(({ slot }) => slot)));
-  if (end - start > maxSlots)
+  const count = Math.min(end, last) + 1 - start;
+  if (count > maxSlots)
     throw new RangeError(
-      `A vote sheet has at most ${maxSlots} slots, but this run has ${end - start}. Select some with "slots", or end it earlier with "until".`,
+      `A vote sheet has at most ${maxSlots} slots, but this run has ${count}. Select some with "slots", or end it earlier with "until".`,
     );
   const shown = range(start, end)
     .filter((number) => places?.some(({ slot }) => slot === number) ?? true)
     .map(sheetIn);
-  const used = distinct(events.flatMap(slotsIn)).filter((number) => number >= start && number <= last);
   const lastInUse =
-    used.sort((a, b) => b - a).find((number) => candidatesIn(sheetIn(number)) !== undefined) ?? -1;
+    used.findLast((slot) => slot >= start && slot <= last && candidatesIn(sheetIn(slot)) !== undefined) ?? -1;
   const kept = shown.flatMap((slot) => columnsOf(slot, run, view).map((column) => ({ slot, column })));
   const columns = kept.map(({ slot, column }) => {
     const indexOf = (other: number): number =>
@@ -108,20 +109,6 @@ export function readLog(log: Log, lens: LogSheetLens<unknown, unknown>, view: Lo
 
 const range = (first: number, last: number): readonly number[] =>
   Array.from({ length: last + 1 - first }, (_, nth) => first + nth);
-
-/** The slots in which an event shows a value. */
-function slotsIn(event: LogEvent): readonly number[] {
-  if (event.kind !== "send") return event.kind === "decide" ? [event.decision.slot] : [];
-  const { message } = event;
-  return message.kind === "promise"
-    ? message.votes.map(({ slot }) => slot)
-    : "slot" in message
-      ? [message.slot]
-      : [];
-}
-
-const lastSlotIn = (events: readonly LogEvent[]): number =>
-  events.flatMap(slotsIn).reduce((last, slot) => Math.max(last, slot), -1);
 
 /** The first slot on which all of a leader's promises report, and the last in which it has heard of a vote. */
 function slotsReportedTo(label: string, { events, sent }: Run): readonly [number, number] {
@@ -228,7 +215,7 @@ function promiseOf(node: number, { sent }: Run): string | undefined {
   return highest && defaultLabel(highest.ballot);
 }
 
-const valuesWith = ({ sheet }: SlotSheet, kind: string): readonly (string | null)[] =>
+const valuesWith = ({ sheet }: SlotSheet, kind: Verdict["kind"]): readonly (string | null)[] =>
   distinct(sheet.columns.flatMap(({ verdict }) => (verdict.kind === kind ? verdict.values : [])));
 
 const candidatesIn = (slot: SlotSheet): SlotVerdict | undefined =>

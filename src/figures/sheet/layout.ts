@@ -56,6 +56,8 @@ const margin = 16;
 export const boxHeights = { read: 35, tapped: 46 } as const;
 export const footHeight = 48;
 const [minPitch, maxPitch, rowGap] = [44, 190, 9] as const;
+/** Enough for a word such as "pay 150". */
+const minLogPitch = 65;
 export const [appliedWidth, noteHeight] = [26, 16];
 const [slotTitleHeight, slotFootHeight, slotGap, maxNotes] = [30, 56, 12, 4];
 
@@ -190,7 +192,7 @@ function wrapSlots(slots: readonly Slot[], sheet: Sheet, { left, room, isLive, b
     const shown = mostInteresting(
       columnsIn(slot, sheet),
       sheet.columns,
-      Math.floor((room - appliedWidth) / 52),
+      Math.floor((room - appliedWidth) / minLogPitch),
     );
     // A single column is too narrow for the slot's title and verdict, even if nothing is applied.
     return {
@@ -232,9 +234,16 @@ function mostInteresting(
   columns: readonly Column[],
   count: number,
 ): readonly number[] {
+  const chosenIn = (index: number): string | null | undefined =>
+    columns[index]!.verdict.kind === "chosen" ? columns[index]!.verdict.values[0] : undefined;
+  const isFirstToChoose = (index: number): boolean =>
+    chosenIn(index) !== undefined && indices.find((other) => chosenIn(other) === chosenIn(index)) === index;
   const interestOf = (index: number): number => {
-    const { verdict, boxes, falseDecision } = columns[index]!;
+    const { verdict, boxes, falseDecision, slot } = columns[index]!;
     const isBroken = [columns[index]!, ...boxes].some(({ fault, ring }) => fault ?? ring?.isWarning);
+    // A slot's verdict needs one column for each chosen value, and its red marks come next.
+    if (slot !== undefined && isFirstToChoose(index)) return 4;
+    if (slot !== undefined && isBroken) return 3;
     if (index === indices.at(-1) || verdict.kind === "chosen" || isBroken || falseDecision) return 2;
     return boxes.some(({ votes }) => votes.length > 0) ? 1 : 0;
   };

@@ -12,7 +12,15 @@ import {
 import { actsInSlot, entriesIn, logEventsIn, valuesIn, type Act, type LogEvent } from "./log-events.ts";
 import { observersSheet } from "./observer.ts";
 import { proposersSheet } from "./proposer.ts";
-import { distinct, type Column, type Row, type Sheet, type Slot, type SlotVerdict, type Verdict } from "./sheet.ts";
+import {
+  distinct,
+  type Column,
+  type Row,
+  type Sheet,
+  type Slot,
+  type SlotVerdict,
+  type Verdict,
+} from "./sheet.ts";
 
 /** A column of a log's sheet. */
 export interface LogPlace {

@@ -6,7 +6,7 @@ import type { Box, Column, Sheet, Slot } from "./sheet.ts";
 import { brokenRuleText, describeFaultsInLog, describeRest, describeVerdict, footOf } from "./words.ts";
 
 /** The width in pixels of a picture that has room for five columns, of one decision or of a slot. */
-const [width, logWidth] = [330, 400];
+const [width, logWidth] = [330, 450];
 
 export function sheetText(sheet: Sheet): readonly string[] {
   const { shown, omitted, lines, rest } = layOutSheet(sheet, sheet.slots === undefined ? width : logWidth);

@@ -123,7 +123,7 @@ export function slotFootOf({ verdict: { kind, values } }: Slot, sheet: Sheet): O
   switch (kind) {
     case "chosen":
       return values.length > 1
-        ? { main: "both chosen", detail: values.join(" and ") }
+        ? { main: `${values.length === 2 ? "both" : "all"} chosen`, detail: formatList(values) }
         : { main: "chosen", detail };
     case "open":
       return { main: "can still win", detail };
@@ -168,7 +168,7 @@ function describeLeadersFault(fault: BrokenRuleInColumn, column: Column, { colum
   if (fault.kind === "two values") return `${proposal}, but a ballot may have only one value in a slot.`;
   if (fault.kind === "rash")
     return fault.value === null
-      ? `${proposal} with too few promises.`
+      ? `${proposal}, although too few promises had reported on that slot.`
       : `${proposal}, although ${fault.value} may have been chosen at ${columns[fault.column]!.label}.`;
   return fault.applied === null || proposed.includes(fault.applied)
     ? `${proposal}, and announced the slot as chosen before it was.`

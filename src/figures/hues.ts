@@ -32,7 +32,7 @@ export function hueAmong(values: readonly string[], value: string | undefined): 
 }
 
 /** What a leader proposes to fill a gap in a log. */
-export const noOp = "no-op";
+const noOp = "no-op";
 
 /** Two shades of grey. */
 export const [neutralHue, noOpHue] = [-2, -3];

@@ -2,7 +2,7 @@ import { hueAmong } from "../hues.ts";
 import { formatCount } from "../../text/index.ts";
 import type { SheetFigure } from "../figure.ts";
 import { displayable } from "../mime.ts";
-import { shape, sheetStyle } from "../sheet/marks.ts";
+import { decisionStyle, shape } from "../sheet/marks.ts";
 import { distinct } from "../sheet/sheet.ts";
 import { drawHeading, drawPage } from "../space-time/canvas.ts";
 import { narrowWidth } from "../space-time/layout.ts";
@@ -72,7 +72,7 @@ export function chamberFigure(
       alt,
       width,
       height: top + scale * seats.height,
-      style: sheetStyle + chamberStyle,
+      style: decisionStyle + chamberStyle,
       content,
     });
   }

@@ -4,7 +4,7 @@ import { drawCaption, drawHeading, drawPage } from "../space-time/canvas.ts";
 import { element, round } from "../space-time/svg.ts";
 import { layOutSheet } from "./layout.ts";
 import { legendOf } from "./legend.ts";
-import { sheetStyle } from "./marks.ts";
+import { decisionStyle, sheetStyle } from "./marks.ts";
 import type { Sheet } from "./sheet.ts";
 import type { Scene } from "./columns.ts";
 import { drawTable, heightOf } from "./table.ts";
@@ -32,7 +32,7 @@ export function drawSheet(sheet: Sheet, { title, alt, width: maxWidth, values }:
     alt,
     width,
     height: caption.bottom + 10,
-    style: sheetStyle,
+    style: sheet.slots === undefined ? decisionStyle : sheetStyle,
     content: [
       heading.svg,
       element("g", { transform: `translate(0 ${round(top)})` }, drawTable(scene)),

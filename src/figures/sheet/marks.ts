@@ -164,8 +164,19 @@ export function outlined(
   ]);
 }
 
-/** The colours of values are in the order of the stage's. Every rule is scoped, because all figures on a page share their styles. */
-export const sheetStyle = `
+/** Every rule is scoped, because all figures on a page share their styles. */
+const scoped = (css: string): string =>
+  css.replaceAll("\n", "").replaceAll(
+    /([^{}]+)\{/g,
+    (_, selectors: string) =>
+      `${selectors
+        .split(",")
+        .map((one) => `.paxoslab-st .sheet ${one}`)
+        .join(",")}{`,
+  );
+
+/** What the sheet of a single decision needs. The colours of values are in the order of the stage's. */
+export const decisionStyle = scoped(`
 .hue0{color:var(--phase1)}.hue1{color:var(--phase2)}
 .hue2{color:var(--decision)}.hue3{color:var(--refusal)}.plain{color:var(--ink)}
 .hue4{color:var(--olive)}.hue5{color:var(--violet)}
@@ -185,19 +196,16 @@ text{font-weight:600}.mid{text-anchor:middle}
 .ring{color:color-mix(in srgb,#8a4fd8 70%,var(--ink))}.breach,.ring.mistake{color:var(--fault)}
 .breach,.ring{fill:currentColor}.breach text,.ring text{fill:var(--paper)}
 .rim{fill:none;stroke:currentColor;stroke-width:3}
+`);
+
+/** For any sheet, including that of a log. */
+export const sheetStyle =
+  decisionStyle +
+  scoped(`
 .brown{color:color-mix(in srgb,#9c6b4a 70%,var(--ink))}.teal{color:color-mix(in srgb,#00a5b5 70%,var(--ink))}
 .neutral,.no-op{color:var(--muted)}.cast.no-op .lozenge{fill:var(--faint)}
 .cast.no-op text,.cast.no-op .shape{fill:var(--ink)}
 .check{stroke:var(--paper);stroke-width:2}.no-op .check{stroke:var(--ink)}
 .standing .promise{stroke-width:2.5}.brace{stroke:var(--muted);stroke-width:1.5}.wrong{fill:var(--fault)}
 .hole{fill:var(--ink);fill-opacity:.06;stroke:var(--ink);stroke-width:2;stroke-dasharray:7 5}
-`
-  .replaceAll("\n", "")
-  .replaceAll(
-    /([^{}]+)\{/g,
-    (_, selectors: string) =>
-      `${selectors
-        .split(",")
-        .map((one) => `.paxoslab-st .sheet ${one}`)
-        .join(",")}{`,
-  );
+`);

@@ -1,5 +1,14 @@
 import { expect, test } from "vitest";
-import { colourIndex, hueAmong, shapeIndex } from "../../src/figures/hues.ts";
+import {
+  colourIndex,
+  hueAmong,
+  hueInLog,
+  inOrderOfHues,
+  neutralHue,
+  noOpHue,
+  shapeIndex,
+} from "../../src/figures/hues.ts";
+import { hueClass } from "../../src/figures/sheet/marks.ts";
 
 const huesOf = (...values: readonly string[]) => values.map((value) => hueAmong(values, value));
 
@@ -22,4 +31,23 @@ test("values differ in shape once their colours repeat, and still keep off the p
   const [, ...others] = huesOf("pumps", ...Array.from({ length: 16 }, (_, nth) => `plan ${nth}`));
   expect(new Set(others.map((hue) => `${colourIndex(hue)} ${shapeIndex(hue)}`)).size).toBe(16);
   expect(new Set(others.map(colourIndex))).toEqual(new Set([2, 3, 4, 5]));
+});
+
+const payments = (count: number) => Array.from({ length: count }, (_, nth) => `pay ${nth}`);
+const logHuesOf = (values: readonly string[], rivals: readonly string[] = []) =>
+  values.map((value) => hueInLog(inOrderOfHues(values, new Set(rivals)), value));
+
+test.each([[payments(8)], [[...payments(6), "pumps", "drains"]]])(
+  "eight values of a log have different colours, and only a no-op is grey: %j",
+  (values) => {
+    const [noOp, ...hues] = logHuesOf(["no-op", ...values]);
+    expect(noOp).toBe(noOpHue);
+    expect(new Set(hues.map(hueClass)).size).toBe(8);
+    expect(hues).not.toContain(neutralHue);
+  },
+);
+
+test("a longer log keeps its colours for the rivals in a slot, and then for the latest values", () => {
+  const hues = logHuesOf(payments(10), ["pay 0", "pay 1"]);
+  expect(payments(10).filter((_, nth) => hues[nth] === neutralHue)).toEqual(["pay 2", "pay 3"]);
 });

@@ -117,10 +117,14 @@ describe("voteSheet", () => {
       "cannot read the message",
     ],
     [
-      "a log",
-      () => voteSheet(ownPaxos([0, [1], { kind: "accept", ballot: 1, slot: 0, value: "x" }])),
-      "a single decision",
+      "a log and a translation",
+      () =>
+        voteSheet(ownPaxos([0, [1], { kind: "accept", ballot: 1, slot: 0, value: "x" }]), {
+          translate: (message) => message as { kind: "accept"; ballot: number; value: string },
+        }),
+      "it belongs to a log",
     ],
+    ["one decision and slots", () => voteSheet(prepares(1), { slots: { to: 1 } }), '"slots" is for a log'],
     ["an unknown ballot", () => voteSheet(prepares(2), { seenBy: "1:0" }), 'The run has "0" and "1".'],
     [
       "a ring around no box",

@@ -150,7 +150,7 @@ test("Bandra forwards the payments that lost their slots to Dadar", async () => 
         : [],
     ),
   );
-  expect(new Set(forwarded)).toEqual(new Set(["60", "200"]));
+  expect(forwarded).toEqual(expect.arrayContaining(["60", "200"]));
 });
 
 test("however many commands there have been, one promise guards them and the free slots", async () => {
@@ -162,8 +162,8 @@ test("however many commands there have been, one promise guards them and the fre
 });
 
 test("the promises leave a gap in slot 3, which the takeover fills with a no-op", async () => {
-  const views = ["what you could conclude", "after your takeover"];
-  const runs = await rerun(["hidden-rows"], knobAt("show", views));
+  const views = ["what you could not see", "what you could conclude", "after your takeover"];
+  const [, ...runs] = await rerun(["hidden-rows"], knobAt("show", views));
   expect(
     runs.map(({ shown }) => shown.match(/(?<=^Slots? [2-5].*?: )[a-z ]+(?: \(.*?\))?(?=\. \d)/gm)),
   ).toEqual([

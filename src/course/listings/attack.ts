@@ -14,6 +14,7 @@ import {
   pictureIn,
 } from "../../figures/index.ts";
 import { counterexamplePlaybackOf } from "../../figures/player/index.ts";
+import { readLog } from "../../figures/sheet/index.ts";
 import { playIn } from "../../tools/verify/index.ts";
 import { logSheetsOf, sheetsOf } from "./attack-sheets.ts";
 import type { ClassSource, ProcessClass } from "./class-source.ts";
@@ -71,7 +72,8 @@ export function playbackOfAttack(attack: Attack): Playback | null {
   const { sheet, logSheet } = pictureIn(model.protocol.phrases ?? {}) ?? {};
   const sheets = sheet ? sheetsOf(trace, spans, sheet) : logSheet && logSheetsOf(trace, spans, logSheet);
   if (sheets === undefined) return { ...withoutIdleMessages(playback), listing };
-  return { ...withoutStage(playback), listing: { ...listing, sheets } };
+  const values = logSheet ? readLog(trace, logSheet).values : playback.values;
+  return { ...withoutStage(playback), values, listing: { ...listing, sheets } };
 }
 
 /** A liar sends everything that it can, and the narration should mention only what arrives. */

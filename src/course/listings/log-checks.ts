@@ -16,7 +16,7 @@ import { leftAlone, stuckLog, underNewLeader, type Ending } from "./log-progress
 import { announcedIsChosen, appliedIsChosen, inEachSlot, sessionsWork } from "./log-proof.ts";
 import { logProtocol, type ListedLog } from "./log-protocol.ts";
 import { command, commandInWords, LogCluster, LogHabits, timeout } from "./log-runs.ts";
-import { lateReplies, longLog, type Scenario } from "./log-scenarios.ts";
+import { lateEntries, lateReplies, longLog, replacedVote, type Scenario } from "./log-scenarios.ts";
 import { noRival } from "./no-rival.ts";
 import { asProperties, quorumsIntersect } from "./paxos-checks.ts";
 import { acceptorSteps, oneValueInABallot, proposerSteps, type Rules } from "./paxos-proof.ts";
@@ -157,7 +157,11 @@ function splitQuorums(habits: LogHabits): ScriptedRun | string {
     const inFirstSlot = run.decisions.filter(
       ({ decision }) => (decision as ListedLog["decision"]).slot === 0,
     );
-    if (inFirstSlot.length > 1 && playIn(model(habits.Class), run.script).violation !== null)
+    if (
+      votes + promises <= n &&
+      inFirstSlot.length > 1 &&
+      playIn(model(habits.Class), run.script).violation !== null
+    )
       return { name, script: run.script, modelOf: model };
   }
   return quorumsIntersect;
@@ -185,7 +189,9 @@ function checksWith(
     missing: habits.missing,
     proof: (model) => proofOf(habits, (model.nodes as readonly string[]).length),
     quorums: () => splitQuorums(habits),
-    steps: [lateReplies, longLog].map((scenario) => () => tried(habits, more, scenario)),
+    steps: [lateReplies, lateEntries, longLog, ...(ending.hasCrashes ? [replacedVote] : [])].map(
+      (scenario) => () => tried(habits, more, scenario),
+    ),
     progress: () => stuckLog(habits, ending, (Class) => modelOf(habits, Class, 3, [])),
   };
 }

@@ -8,7 +8,8 @@ import {
   type NodeId,
 } from "../../protocols/core/index.ts";
 
-type Entry = { slot: number; value: unknown };
+type Value = string | object;
+type Entry = { slot: number; value: Value };
 type Vote = Entry & { ballot: Ballot };
 
 /** Multi-Paxos, as lesson 05 lists it. */
@@ -20,7 +21,7 @@ export class MultiPaxos extends Process<MultiPaxos, Entry> {
   ballot = { round: 0, node: 0 };
   reports = new Map<NodeId, Vote[]>();
   nextSlot = 0;
-  proposals = new Map<number, { value: unknown; voters: Set<NodeId> }>();
+  proposals = new Map<number, { value: Value; voters: Set<NodeId> }>();
   get quorum(): number {
     return Math.floor(this.n / 2) + 1;
   }
@@ -56,12 +57,12 @@ export class MultiPaxos extends Process<MultiPaxos, Entry> {
       this.propose(highestFirst.find(({ slot }) => slot === this.nextSlot)?.value ?? "no-op");
   }
 
-  onCommand({ value }: { value: unknown }): void {
+  onCommand({ value }: { value: Value }): void {
     if (this.role !== "leader") return;
     this.propose(value);
   }
 
-  propose(value: unknown): void {
+  propose(value: Value): void {
     const slot = this.nextSlot++;
     this.proposals.set(slot, { value, voters: new Set() });
     this.broadcast("accept", { slot, ballot: this.ballot, value });

@@ -35,6 +35,13 @@ export class LogCluster extends Rehearsal {
     }
   }
 
+  /** Like `elect`, in a round above all the earlier ones, whether or not the node has heard of them. */
+  takeOver(node: NodeId, acceptors: readonly NodeId[]): void {
+    const rounds = this.sentOf("prepare").map(({ message }) => (message["ballot"] as Ballot).round);
+    this.skipTo(node, Math.max(0, ...rounds) + 1);
+    this.elect(node, acceptors);
+  }
+
   /** Submits a command, and lets these acceptors vote until the leader applies it. Returns how many it has taken. */
   commit(leader: NodeId, value: unknown, acceptors: readonly NodeId[]): number {
     this.request(leader, command(value));

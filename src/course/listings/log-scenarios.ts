@@ -1,5 +1,5 @@
 /** Runs of Multi-Paxos that the searches are too small to reach, and that random runs seldom hit. */
-import { LogCluster, type LogHabits } from "./log-runs.ts";
+import { command, LogCluster, type LogHabits } from "./log-runs.ts";
 
 const [bandra, kurla, andheri] = [0, 1, 2];
 
@@ -20,13 +20,13 @@ export const lateReplies: Scenario = {
       { voters: [], heard: [andheri, kurla] },
     ].map(({ voters, heard }) => {
       const run = new LogCluster(Class, 3);
-      run.elect(andheri, [andheri, bandra]);
+      run.takeOver(andheri, [andheri, bandra]);
       run.commit(andheri, pay(60), [bandra]);
       const replies = run.sent.filter(({ from, to }) => from === bandra && to === andheri);
       const repeat = (): void => replies.forEach(({ message }) => run.supply(bandra, andheri, message));
-      run.elect(kurla, [kurla, andheri]);
+      run.takeOver(kurla, [kurla, andheri]);
       run.commit(kurla, pay(90), voters);
-      run.elect(andheri, heard);
+      run.takeOver(andheri, heard);
       repeat();
       run.commit(andheri, pay(150), [andheri]);
       repeat();
@@ -48,11 +48,49 @@ export const longLog: Scenario = {
       run.skipTo(andheri, 9);
       run.elect(andheri, [andheri, kurla]);
       for (const amount of [1, 2]) run.commit(andheri, pay(amount), [andheri]);
-      run.elect(kurla, [kurla, bandra, andheri]);
+      run.takeOver(kurla, [kurla, bandra, andheri]);
       for (let slot = 0; slot < 12; slot++) run.commit(kurla, pay(10 + slot), [kurla, bandra]);
-      run.skipTo(andheri, 12);
-      run.elect(andheri, heard);
+      run.takeOver(andheri, heard);
       run.commit(andheri, pay(3), heard);
       return run;
     }),
+};
+
+/** Bandra, as the leader, fetches from a node that has since learned what a third leader has chosen. */
+export const lateEntries: Scenario = {
+  name: "a leader that fetches entries because of a late heartbeat",
+  outcome: "it does not announce a slot that it has lost",
+  runs({ Class, pay }) {
+    const run = new LogCluster(Class, 3);
+    run.takeOver(andheri, [andheri, kurla]);
+    run.commit(andheri, pay(60), [andheri, kurla]);
+    const heartbeats = run.inFlight.filter(
+      ({ to, message }) => to === bandra && message.kind === "heartbeat",
+    );
+    run.takeOver(bandra, [bandra, kurla]);
+    for (const amount of [90, 150]) run.request(bandra, command(pay(amount)));
+    run.deliver(({ to, message }) => message["slot"] === 2 && message.kind === "accept" && to !== andheri);
+    const votes = run.inFlight.filter(({ message }) => message.kind === "accepted");
+    run.takeOver(kurla, [kurla, andheri]);
+    run.deliver(({ from, to, message }) => from !== bandra && to !== bandra && message["slot"] !== 2);
+    for (const { from, to, message } of heartbeats) run.supply(from, to, message);
+    run.deliver(({ message }) => ["fetch", "entries"].includes(message.kind));
+    for (const { from, to, message } of votes) run.supply(from, to, message);
+    return [run];
+  },
+};
+
+export const replacedVote: Scenario = {
+  name: "a crash after a takeover has replaced a vote",
+  outcome: "the node reports the new one",
+  runs({ Class, pay }) {
+    const run = new LogCluster(Class, 3);
+    run.takeOver(andheri, [andheri, bandra]);
+    run.commit(andheri, pay(60), [bandra]);
+    run.takeOver(kurla, [kurla, andheri, bandra]);
+    run.commit(kurla, pay(90), [kurla, bandra]);
+    run.restart(bandra);
+    run.takeOver(andheri, [andheri, bandra]);
+    return [run];
+  },
 };

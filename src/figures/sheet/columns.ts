@@ -165,6 +165,8 @@ function drawContents(box: Box, { x, y, width, height }: Frame, { row, column, s
   if (waiting?.kind === "propose") return tokens("sent", [waiting.value], x, middle.y, scene);
   if (scene.isTight) return centred("bad halo", middle, 14, isRefused ? "✕" : "");
   if (waiting !== undefined) return wordPill("sent", terms[waiting.kind], middle, width - 6);
+  if (state !== "closed" && isLearned(row, scene.sheet.columns[column]!, scene.sheet))
+    return centred("soft", middle, 12, "learned");
   const isCrossed = scene.sheet.columns.slice(column + 1).some((later) => {
     const { isCounted, reports } = later.boxes[row]!.promise ?? {};
     return isCounted && (reports ?? column) < column && isPromiseDrawn(row, later, scene.sheet);
@@ -177,6 +179,12 @@ function drawContents(box: Box, { x, y, width, height }: Frame, { row, column, s
     12,
     words,
   );
+}
+
+/** Whether a node has applied this column's chosen value, which a tick beside its other votes would not make plain. */
+function isLearned(row: number, { slot, verdict }: Column, { slots }: Sheet): boolean {
+  const applied = slots?.find(({ number }) => number === slot)?.applied[row];
+  return verdict.kind === "chosen" && verdict.values.some((value) => value === applied?.value);
 }
 
 /** A ring that tells the learner what to do matters more than a broken rule, whose words it would cover. */

@@ -10,6 +10,7 @@ import { classIn, listingIn } from "./lessons.ts";
 const textOf = (Class: ProcessClass) =>
   String(Class)
     .replaceAll(/\/\*[^]*?\*\/|\/\/.*|\s/g, "")
+    .replaceAll(",}", "}")
     .replaceAll(/\(0,__vite\w+\.(\w+)\)|__vite\w+\./g, "$1")
     .replace("has(_letter){returntrue;}", "")
     .replaceAll(/if\(this\.has\("(\w)"\)&&/g, "$1:if(")

@@ -83,7 +83,7 @@ describe("after the answer, the sheet", () => {
   test.each([
     ["Pay 150", takeOver, []],
     ["Nothing", takeOver, []],
-    ["A no-op", takeOver, [expect.stringMatching(/^Slot 4, .* 2:3/)]],
+    ["A no-op", takeOver, [expect.stringMatching(/^Dadar proposed no-op in slot 4 at 2:3/)]],
     ["Ask Dadar", staleEntry, []],
     ["Apply pay 60", staleEntry, [expect.stringMatching(/^Bandra applied pay 60 in slot 3/)]],
   ])("has a red mark only if a rule is broken: %s", (answer, game, marks) => {

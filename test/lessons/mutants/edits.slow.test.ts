@@ -14,7 +14,12 @@ const classics: Record<string, string[]> = {
     "the votes of an old ballot are kept",
   ],
   "03-failures": ["an acceptor skips the write when it accepts the same value again"],
-  "05-multi-paxos": ["the lowest report wins", "recovery stops at a gap"],
+  "05-multi-paxos": [
+    "the lowest report wins",
+    "an old vote counts",
+    "an old promise counts",
+    "fetched entries carry the ballot of their sender's last campaign",
+  ],
   "05b-multi-paxos-in-code": [
     "the votes are not durable",
     "only a client's latest command counts as a duplicate",

@@ -81,7 +81,7 @@ function inSlot(message: PaxosMessage, slot: number, first: number): object | nu
 interface Proposal {
   readonly slot: number;
   readonly ballot: Ballot;
-  readonly value: unknown;
+  readonly value: V["decision"]["value"];
   readonly voters: NodeSet;
 }
 

@@ -47,7 +47,7 @@ export const without = {
     override recover(): void {}
   },
   C: class extends MultiPaxos {
-    override onCommand({ value }: { value: unknown }): void {
+    override onCommand({ value }: { value: string }): void {
       this.propose(value);
     }
   },
@@ -113,7 +113,7 @@ export const otherBugs = {
     }
   },
   "proposes twice in a slot": class extends MultiPaxos {
-    override onCommand(command: { value: unknown }): void {
+    override onCommand(command: { value: string }): void {
       this.nextSlot = this.commitIndex;
       super.onCommand(command);
     }

@@ -18,6 +18,7 @@ export { observersSheet } from "./observer.ts";
 export { proposersSheet } from "./proposer.ts";
 export {
   distinct,
+  isProposersView,
   withBox,
   withColumn,
   type Box,
@@ -29,4 +30,4 @@ export {
 export { drawTable, heightOf } from "./table.ts";
 export { sheetText } from "./text.ts";
 export { drawThumbnail } from "./thumbnail.ts";
-export { describeBox, describeFoot, describeHead, describeSheet } from "./words.ts";
+export { describeApplied, describeBox, describeFoot, describeHead, describeSheet } from "./words.ts";

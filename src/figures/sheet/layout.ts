@@ -186,7 +186,7 @@ const hasBrackets = (sheet: Sheet, isLive: boolean): boolean =>
 function wrapSlots(slots: readonly Slot[], sheet: Sheet, { left, room, isLive, boxHeight }: Page) {
   const isLeaders = isProposersView(sheet);
   // A game needs room for the words on its buttons.
-  const padding = boxHeight === boxHeights.tapped ? 46 : hasBrackets(sheet, isLive) ? 34 : 18;
+  const padding = boxHeight === boxHeights.tapped ? 28 : hasBrackets(sheet, isLive) ? 34 : 18;
   const least = padding + Math.min(110, Math.max(43, wordsWidthIn(sheet, isLive, 11)));
   const sized = slots.map((slot) => {
     const shown = mostInteresting(

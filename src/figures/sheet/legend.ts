@@ -16,6 +16,7 @@ export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = fals
   const promises = columns.flatMap((column) =>
     column.boxes.flatMap((box, row) => (isPromiseDrawn(row, column, sheet) ? box.promise! : [])),
   );
+  const announcements = sheet.slots?.flatMap((slot) => slot.announcements ?? []) ?? [];
   const votes = boxes.flatMap((box) => box.votes);
   const drawn = new Set([...columns.flatMap(({ proposed }) => proposed), ...votes]);
   const middle = { x: 20, y: 0 };
@@ -30,7 +31,11 @@ export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = fals
           fitText(value, 12, 200),
         ] as const,
     ),
-    [boxes.some(({ waiting }) => waiting), pill("sent"), "waiting message"],
+    [
+      boxes.some(({ waiting }) => waiting) || announcements.some((one) => one?.isWaiting),
+      pill("sent"),
+      "waiting message",
+    ],
     [isLive && votes.length > 0, pill("cast"), "vote"],
     [
       (isLive || isTight) && boxes.some(({ state }) => state === "closed"),

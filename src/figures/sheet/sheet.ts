@@ -20,6 +20,13 @@ export interface Slot {
   readonly verdict: SlotVerdict;
   /** What the node in each row has applied here. */
   readonly applied: readonly (Applied | null)[];
+  /** In a game, the announcement that would tell the node in each row that this slot is chosen. */
+  readonly announcements?: readonly (Announcement | null)[];
+}
+
+interface Announcement {
+  readonly isWaiting: boolean;
+  readonly ring?: Ring;
 }
 
 /**

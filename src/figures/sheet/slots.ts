@@ -1,5 +1,5 @@
 /** Draws what a log adds to the columns of a sheet: each slot's title and verdict, and who has applied it. */
-import { element, fitText, round, textWidth } from "../space-time/svg.ts";
+import { element, fitText, group, round, textWidth, type Point } from "../space-time/svg.ts";
 import { drawColumns, hueIn, type Scene } from "./columns.ts";
 import { appliedWidth, noteHeight, type Line, type Panel } from "./layout.ts";
 import { around, centred, hueClass, outlined, rect, stamp, tick, wordPill, written } from "./marks.ts";
@@ -78,10 +78,24 @@ function drawApplied(panel: Panel, scene: Scene): string {
   const cells = slot.applied.map((applied, row) => {
     const at = { x: middle, y: y(row) + boxHeight / 2 };
     if (scene.sheet.rows[row]!.isUnseen) return "";
+    if (slot.announcements?.[row]?.isWaiting && applied === null) return drawAnnouncement(at);
     if (applied === null) return rect("cell", around(at, 14, 14), 7);
     const mark = tick(hueIn(scene, applied.value), at);
     if (!applied.isUnchosen) return mark;
     return outlined("breach", around(at, appliedWidth - 2, boxHeight + 4), "", scene.width) + mark;
   });
-  return head + cells.join("");
+  const rings = (slot.announcements ?? []).map((announcement, row) => {
+    const { text, isWarning } = announcement?.ring ?? {};
+    const frame = around({ x: middle, y: y(row) + boxHeight / 2 }, appliedWidth, boxHeight + 12);
+    return text === undefined ? "" : outlined(isWarning ? "ring mistake" : "ring", frame, text, scene.width);
+  });
+  return head + cells.join("") + rings.join("");
 }
+
+const drawAnnouncement = ({ x, y }: Point): string =>
+  element("g", { transform: `translate(${round(x)} ${round(y)}) rotate(-90)` }, [
+    group("sent plain", [
+      rect("lozenge", around({ x: 0, y: 0 }, 50, 20), 10),
+      centred("", { x: 0, y: 0 }, 11, "chosen"),
+    ]),
+  ]);

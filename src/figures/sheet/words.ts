@@ -220,6 +220,13 @@ function describeSlot(slot: Slot, sheet: Sheet): string {
   ].join(" ");
 }
 
+/** What the node in a row has applied in a slot. */
+export function describeApplied({ number, applied, announcements }: Slot, row: number): string {
+  const { value = "nothing", isUnchosen } = applied[row] ?? {};
+  const ring = announcements?.[row]?.ring;
+  return `Slot ${number}: applied ${value}${isUnchosen ? ", which was not chosen" : ""}${ring ? ` (${ring.text})` : ""}`;
+}
+
 export function describeVerdict(slot: Slot, sheet: Sheet): string {
   const { main, detail } = slotFootOf(slot, sheet);
   return `${capitalise(slotTitleOf(slot))}${main && `: ${main}`}${detail && ` (${detail})`}`;

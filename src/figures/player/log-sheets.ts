@@ -80,6 +80,8 @@ export class SheetRecorder {
       throw new RangeError(
         '`picture: "sheet"` needs a run of Multi-Paxos that begins with empty logs and keeps its members.',
       );
+    if (![extent.slots?.from, extent.slots?.to].every((slot) => slot === undefined || Number.isInteger(slot)))
+      throw new RangeError("`from` and `to` in `slots` must be whole numbers.");
     this.#lens = lens;
     this.#extent = extent;
     this.#values = valuesIn(logEventsIn(trace, lens));
@@ -149,6 +151,6 @@ export class SheetRecorder {
 }
 
 /** The sheets of a log know only one set of members, and only the votes that they have seen being cast. */
-export const fitsLogSheet = (log: Log, lens: Lens): boolean =>
+const fitsLogSheet = (log: Log, lens: Lens): boolean =>
   !log.events.some((event) => event.kind === "send" && lens.changesMembers?.(event.message)) &&
   !beginsWithVotes(logEventsIn(log, lens));

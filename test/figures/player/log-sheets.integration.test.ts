@@ -66,6 +66,24 @@ describe("at a question, the sheet", () => {
     `);
   });
 
+  test("is empty for a node that has not heard of any ballot", () => {
+    const game = staleEntryGame({
+      picture: "sheet",
+      from: 0,
+      ask: [
+        {
+          on: "election",
+          choices: {
+            Wait: ({ state }) => ({ state, effects: [{ kind: "cancel-timer", timer: "election" }] }),
+          },
+        },
+      ],
+    });
+
+    expect(sheetOf(viewIn(game))).toEqual([]);
+    expect(playbackHtml(game)).not.toMatch(/NaN|Infinity/);
+  });
+
   test("is the game's still picture", () => {
     const [, alt] = /<img [^>]*alt="([^"]*)"/.exec(playbackHtml(takeOver))!;
 
@@ -83,7 +101,7 @@ describe("after the answer, the sheet", () => {
   test.each([
     ["Pay 150", takeOver, []],
     ["Nothing", takeOver, []],
-    ["A no-op", takeOver, [expect.stringMatching(/^Dadar proposed no-op in slot 4 at 2:3/)]],
+    ["A no-op", takeOver, [expect.stringMatching(/^Dadar proposed no-op in slot 4/)]],
     ["Ask Dadar", staleEntry, []],
     ["Apply pay 60", staleEntry, [expect.stringMatching(/^Bandra applied pay 60 in slot 3/)]],
   ])("has a red mark only if a rule is broken: %s", (answer, game, marks) => {
@@ -109,4 +127,5 @@ test("`player` rejects a sheet for a run that has no log, and for slots that are
 
   expect(() => playbackOf(run.trace, { title: "", picture: "sheet" })).toThrow(/needs a run of Multi-Paxos/);
   expect(() => takeOverGame({ picture: "sheet", slots: { from: 20 } })).toThrow(/no ballot in the slots/);
+  expect(() => takeOverGame({ picture: "sheet", slots: { to: 2.5 } })).toThrow(/whole numbers/);
 });

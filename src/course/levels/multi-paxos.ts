@@ -2,6 +2,8 @@ import { isAbove, itemAt, majority, nodes } from "../../protocols/core/index.ts"
 import { multiPaxos, multiPaxosModel, type Configuration } from "../../protocols/multi-paxos/index.ts";
 import { afterOpening, service, type Puzzle } from "./puzzle.ts";
 
+const ballots = nodes(2).map((node) => ({ round: node + 1, node }));
+
 function modelOf(rules: NonNullable<Configuration<null, string, string>["rules"]>): Puzzle["model"] {
   const model = multiPaxosModel({
     protocol: multiPaxos({
@@ -15,7 +17,7 @@ function modelOf(rules: NonNullable<Configuration<null, string, string>["rules"]
     nodes: ["Bandra", "Kurla", "Andheri"],
     slots: 2,
     asked: ["drains", "pumps"].map((command, node) => ({ node, command })),
-    ballots: nodes(2).map((node) => ({ round: node + 1, node })),
+    ballots,
     states: "essential, nacks unsaid",
   });
   return afterOpening(model, [
@@ -27,7 +29,7 @@ function modelOf(rules: NonNullable<Configuration<null, string, string>["rules"]
 export const staleEntry = (): Puzzle => ({
   goal: "Make two replicas apply different commands in the same slot.",
   briefing:
-    "Bandra leads ballot 1:0, and Kurla campaigns for 2:1 if it times out. Each has one client, whose command it proposes only as the leader. A node promises and accepts its own requests at once.",
+    "Bandra leads ballot 1:0, and Kurla campaigns for 2:1 if it times out. Each has one client, whose command it proposes only as the leader. A node promises and accepts its own requests at once. The announcement that a slot is chosen waits under “applied”.",
   nudge:
     "The announcement that a slot is chosen does not contain the command. Who could have a different one in that slot?",
   explanation:
@@ -39,6 +41,8 @@ export const staleEntry = (): Puzzle => ({
       return next < below && itemAt(log, next) !== null ? next : null;
     },
   }),
+  // Only Kurla can fill slot 1, after it has adopted Bandra's command in slot 0.
+  ballots: [...ballots.map((ballot) => ({ slot: 0, ballot })), { slot: 1, ballot: ballots[1]! }],
   bug: {
     where: "A follower applies an entry if",
     correctLine: "entry.slot < commitIndex && entry.ballot === ballot",

@@ -5,11 +5,10 @@ import type {
   Protocol,
   ProtocolTypes,
   Script,
-  SheetBallot,
   StateMachine,
 } from "../../protocols/core/index.ts";
 import { kindOf } from "../../figures/index.ts";
-import { choicesIn, deliver, runOf, take } from "../../tools/board/index.ts";
+import { choicesIn, deliver, runOf, take, type SheetBallots } from "../../tools/board/index.ts";
 
 /** A faulty protocol, in which the learner has to bring about a violation. */
 export interface Puzzle {
@@ -24,7 +23,7 @@ export interface Puzzle {
   /** How many items can wait at one node, if more than five. Narrowing the columns during a game would move every target. */
   readonly columns?: number;
   /** The ballots that can occur, if the level is played on the vote sheet. */
-  readonly ballots?: readonly SheetBallot[];
+  readonly ballots?: SheetBallots;
   /** The wrong line, and the model without it. Absent if the protocol is wrong as a whole. */
   readonly bug?: {
     readonly where: string;

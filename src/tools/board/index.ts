@@ -13,6 +13,7 @@ export {
   boardSheet,
   lensOf,
   type BoardSheet,
+  type SheetBallots,
   type SheetSetting,
   type SheetTarget,
 } from "./sheet.ts";

@@ -14,7 +14,7 @@ import {
 } from "../../../src/tools/board/index.ts";
 import { levelNumbered } from "../../../src/course/levels/index.ts";
 import { describeSheet } from "../../../src/figures/sheet/index.ts";
-import { describeBrokenRules } from "../../../src/figures/sheet/words.ts";
+import { describeBrokenRules, describeFaultsInLog } from "../../../src/figures/sheet/words.ts";
 import { createRandom, type ProtocolTypes, type Script } from "../../../src/protocols/core/index.ts";
 import type { Run } from "./random-games.ts";
 import { buttonsFor, play, solutions } from "../../course/levels/solutions.ts";
@@ -108,4 +108,72 @@ test("a promise that was held back on the stage waits in its box", async () => {
 test("level 12 ends on a sheet that blames the Mayor's choice", async () => {
   const { run } = play((await levelNumbered(12).load()).model, solutions[12]!);
   expect(describeBrokenRules(boardSheet(run, [], 0).sheet)).toBe("round 2: ignored round 1.");
+});
+
+describe("level 8, which has a sheet for each slot,", async () => {
+  const { model, ballots } = await levelNumbered(8).load();
+  const sheetOf = (run: Run, view = viewOf(run)) => boardSheet(run, view.items, 0, { ballots });
+  const after = (moves: number): Run => play(model, solutions[8]!.slice(0, moves)).run;
+
+  test("is won with the sheet's taps alone, and marks the command that was applied but not chosen", () => {
+    const won = solutions[8]!
+      .flatMap(buttonsFor)
+      .reduce(
+        (run, name) => tapped(run, sheetOf(run).targets.find(({ item }) => name.test(item.command))!.item),
+        runOf(model),
+      );
+
+    expect(won.broken).not.toBeNull();
+    expect(sheetOf(won).sheet.slots![0]!.applied).toEqual([
+      { value: "drains", isUnchosen: true },
+      { value: "pumps" },
+      null,
+    ]);
+  });
+
+  test("offers an announcement beside the box in which the proposal still waits", () => {
+    const { sheet, targets } = sheetOf(after(5));
+
+    expect(targets.filter(({ row, column }) => row === 0 && column === 1)).toMatchObject([
+      { item: { command: expect.stringContaining("accept “pumps”") } },
+      { isBeside: true, item: { command: expect.stringContaining("slots before 1 are chosen") } },
+    ]);
+    expect(sheet.slots![0]!.announcements).toEqual([{ isWaiting: true }, null, { isWaiting: true }]);
+  });
+
+  test("offers Kurla's command once Kurla leads, or earlier if a hint asks for it", () => {
+    const buttonsOn = (...shown: Parameters<typeof sheetOf>) =>
+      sheetOf(...shown).sheet.columns.map(({ button }) => button);
+    const run = after(0);
+    const { tap } = viewOf(run).items.find(({ command }) => command.startsWith("Ask Kurla"))!;
+    const hinted = withPointer(viewOf(run), run, { tap, tag: "tap this", emphasis: "hint" });
+
+    expect(buttonsOn(run)).toEqual(["try drains", "time out", undefined]);
+    expect(buttonsOn(after(3))).toEqual([undefined, "try pumps", undefined]);
+    expect(buttonsOn(run, hinted)).toEqual(["try drains", "try pumps", undefined]);
+  });
+
+  test("keeps its columns in random games, can point at any tap, and has a red mark exactly when it is won", () => {
+    const random = createRandom(8);
+    const outcomes = new Set<boolean>();
+    for (let game = 0; game < 60; game++)
+      for (let run = runOf(model); ;) {
+        const view = viewOf(run);
+        const { sheet } = sheetOf(run, view);
+        outcomes.add(run.broken !== null);
+        expect(sheet.columns.map(({ slot, label }) => `${slot} ${label}`)).toEqual([
+          "0 1:0",
+          "0 2:1",
+          "1 2:1",
+        ]);
+        expect(describeFaultsInLog(sheet).length > 0).toBe(run.broken !== null);
+        const live = view.items.filter(({ status }) => status === "waiting");
+        if (live.length === 0) break;
+        const item = random.pick(live);
+        const hinted = withPointer(view, run, { tap: item.tap, tag: "tap this", emphasis: "hint" });
+        expect(sheetOf(run, hinted).targets.map((target) => target.item.command)).toContain(item.command);
+        run = tapped(run, item);
+      }
+    expect(outcomes.size).toBe(2);
+  });
 });

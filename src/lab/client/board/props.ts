@@ -1,6 +1,6 @@
 import type { ComponentChildren } from "preact";
-import type { BoardRun, BoardView, Pointer, Replay } from "../../../tools/board/index.ts";
-import type { Model, ProtocolTypes, Script, SheetBallot } from "../../../protocols/core/index.ts";
+import type { BoardRun, BoardView, Pointer, Replay, SheetBallots } from "../../../tools/board/index.ts";
+import type { Model, ProtocolTypes, Script } from "../../../protocols/core/index.ts";
 
 export type Moves = readonly Script<ProtocolTypes>[];
 
@@ -29,7 +29,7 @@ export interface BoardProps {
   /** How many items fit beside a node before they take a second line. */
   readonly columns?: number | undefined;
   /** The ballots of a game that is played on the vote sheet, or else whether the sheet shows its end. */
-  readonly sheet?: readonly SheetBallot[] | boolean;
+  readonly sheet?: SheetBallots | boolean;
   readonly opensOnHistory?: boolean;
   /** Narrates the run for the history, which otherwise has one step for each action. */
   readonly historyOf?: ((run: BoardRun<ProtocolTypes>) => ShownHistory) | undefined;

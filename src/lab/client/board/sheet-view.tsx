@@ -3,6 +3,7 @@ import { useMemo } from "preact/hooks";
 import type { BoardItem, BoardSheet, SheetTarget } from "../../../tools/board/index.ts";
 import {
   boxHeights,
+  describeApplied,
   describeBox,
   describeFoot,
   describeHead,
@@ -11,7 +12,7 @@ import {
   layOutSheet,
   legendOf,
 } from "../../../figures/sheet/index.ts";
-import { describeItem } from "../../../figures/stage/index.ts";
+import { describeItem, minTarget } from "../../../figures/stage/index.ts";
 import type { ProtocolTypes } from "../../../protocols/core/index.ts";
 import { Marks, SheetSvg } from "../player/sheet-svg.tsx";
 import { moveFocus } from "../stage/focus.ts";
@@ -43,14 +44,16 @@ export function SheetView({ sheet, targets, values, room, onTap }: SheetViewProp
     return { scene: scaled, zoom: scale, svg: drawTable(scaled) };
   }, [sheet, room]);
   const [width, height] = [scene.width, heightOf(scene)];
-  const cell = (words: string, row: number | null, column: number) => {
-    const target = targets.find((one) => one.row === row && one.column === column && one.item.isOffered);
+  const cell: TableProps["cell"] = (words, row, column, isBeside) => {
+    const target = targets.find(
+      (one) => one.row === row && one.column === column && one.isBeside === isBeside && one.item.isOffered,
+    );
+    const box = scene.frameOf(row, column);
+    const frame = isBeside ? { ...box, x: box.x + box.width, width: minTarget } : box;
     return (
       <>
         <span class="spoken">{words}</span>
-        {target && (
-          <Target key={target.item.key} {...target} style={boxOf(scene.frameOf(row, column))} onTap={onTap} />
-        )}
+        {target && <Target key={target.item.key} {...target} style={boxOf(frame)} onTap={onTap} />}
       </>
     );
   };
@@ -72,47 +75,58 @@ export function SheetView({ sheet, targets, values, room, onTap }: SheetViewProp
 }
 
 interface TableProps extends Pick<SheetViewProps, "sheet"> {
-  readonly cell: (words: string, row: number | null, column: number) => ComponentChildren;
+  readonly cell: (words: string, row: number | null, column: number, isBeside?: true) => ComponentChildren;
 }
 
-const Table = ({ sheet, cell }: TableProps) => (
-  <table aria-label="The vote sheet">
-    <thead>
-      <tr>
-        <th scope="col">
-          <span class="spoken">Voter</span>
-        </th>
-        {sheet.columns.map((column, index) => (
-          <th key={index} scope="col">
-            {cell(describeHead(column, sheet), null, index)}
+function Table({ sheet, cell }: TableProps) {
+  // The last column of a slot is followed by one for what the nodes have applied.
+  const columns = sheet.columns.flatMap((column, index) => {
+    const ended = sheet.slots?.find(
+      ({ number }) => number === column.slot && number !== sheet.columns[index + 1]?.slot,
+    );
+    return [{ column, index, slot: undefined }, ...(ended ? [{ column, index, slot: ended }] : [])];
+  });
+  return (
+    <table aria-label="The vote sheet">
+      <thead>
+        <tr>
+          <th scope="col">
+            <span class="spoken">Voter</span>
           </th>
-        ))}
-      </tr>
-    </thead>
-    <tbody>
-      {sheet.rows.map(({ name, status }, row) => (
-        <tr key={row}>
-          <th scope="row">
-            <span class="spoken">{status ? `${name} (${status})` : name}</span>
-          </th>
-          {sheet.columns.map(({ boxes }, column) => (
-            <td key={column}>{cell(describeBox(boxes[row]!, sheet), row, column)}</td>
+          {columns.map(({ column, index, slot }, nth) => (
+            <th key={nth} scope="col">
+              {slot ? <span class="spoken">Applied</span> : cell(describeHead(column, sheet), null, index)}
+            </th>
           ))}
         </tr>
-      ))}
-      <tr>
-        <th scope="row">
-          <span class="spoken">Result</span>
-        </th>
-        {sheet.columns.map((column, index) => (
-          <td key={index}>
-            <span class="spoken">{describeFoot(column, sheet)}</span>
-          </td>
+      </thead>
+      <tbody>
+        {sheet.rows.map(({ name, status }, row) => (
+          <tr key={row}>
+            <th scope="row">
+              <span class="spoken">{status ? `${name} (${status})` : name}</span>
+            </th>
+            {columns.map(({ column, index, slot }, nth) => (
+              <td key={nth}>
+                {slot
+                  ? cell(describeApplied(slot, row), row, index, true)
+                  : cell(describeBox(column.boxes[row]!, sheet), row, index)}
+              </td>
+            ))}
+          </tr>
         ))}
-      </tr>
-    </tbody>
-  </table>
-);
+        <tr>
+          <th scope="row">
+            <span class="spoken">Result</span>
+          </th>
+          {columns.map(({ column, slot }, nth) => (
+            <td key={nth}>{!slot && <span class="spoken">{describeFoot(column, sheet)}</span>}</td>
+          ))}
+        </tr>
+      </tbody>
+    </table>
+  );
+}
 
 type TargetProps = SheetTarget<ProtocolTypes> &
   Pick<SheetViewProps, "onTap"> & { readonly style: ReturnType<typeof boxOf> };

@@ -19,7 +19,10 @@ interface BoardSlideProps extends Shown {
 
 export function BoardSlide({ heading, model, taps, count, sheet, caption, children }: BoardSlideProps) {
   const { run, view, tapLength, caption: told } = useFrame({ model, taps }, count);
-  const ballots = useMemo(() => lensOf(model) && ballotsIn(runOf(model, taps.flat())), [model, taps]);
+  const ballots = useMemo(
+    () => sheet?.ballots ?? (lensOf(model) && ballotsIn(runOf(model, taps.flat()))),
+    [model, taps],
+  );
   const steps = useMemo(() => [view.items], [view]);
   const words = caption ?? (
     <p>

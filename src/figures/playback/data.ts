@@ -69,7 +69,7 @@ export interface Playback {
 
 /** The first of the five rules of Paxos that a failing run breaks. Steps are counted from 1. */
 export interface BrokenRule {
-  /** Its name in lesson 02, such as `promise rule`. */
+  /** Its name in lesson 02, such as `promise rule`. A run of a log in which none is seen to break has its violated property here. */
   readonly rule: string;
   readonly sentence: string;
   readonly step: number;

@@ -70,7 +70,7 @@ export {
   heartbeatTimer,
 } from "./vocabulary.ts";
 export { multiPaxosMessages, multiPaxosPhrases } from "./phrases.ts";
-export { multiPaxosPicture } from "./picture.ts";
+export { formatValue, multiPaxosPicture } from "./picture.ts";
 export { multiPaxosSheet } from "./sheet.ts";
 export { logEventIn, sessionsOf, multiPaxosMonitoring, logOnDisk } from "./observers.ts";
 export { shortLogModel, type ShortLog, multiPaxosModel, type LogBounds } from "./model.ts";

@@ -1,19 +1,17 @@
 /** Multi-Paxos with the solution's functions as its rules. */
 import { majority, nodes } from "../../../protocols/core/index.ts";
-import {
-  multiPaxos,
-  multiPaxosPhrases,
-  type Rules,
-  multiPaxosModel,
-} from "../../../protocols/multi-paxos/index.ts";
-import type { Run } from "../../core/exercise.ts";
-import { modelCheck } from "../../core/model-check.ts";
+import { multiPaxos, type Rules, multiPaxosModel } from "../../../protocols/multi-paxos/index.ts";
+import { logCheck } from "../../broken-rule/log-check.ts";
+import type { Finding } from "../../core/exercise.ts";
 import { leaderRules, type LeaderModule, type TextLogNode } from "./port.ts";
+
+const quorums = majority(nodes(3));
+const slots = 1;
 
 /** Configured as `multiPaxosModel` requires. */
 const protocolWith = (rules: Partial<Rules<string, string, string>>) =>
   multiPaxos<string, string, string>({
-    quorums: majority(nodes(3)),
+    quorums,
     service: {
       name: "text",
       initial: "",
@@ -38,7 +36,7 @@ const essential = ({ promised, log, logStart, replica, snapshot }: TextLogNode):
 });
 
 /** Explores every run of one slot with two leaders. Its counterexample is a shortest one, and opens in the player. */
-export const everyRun: Run<LeaderModule> = (module) => {
+export const everyRun = (module: LeaderModule): Finding | null => {
   const protocol = protocolWith({
     ...leaderRules(module),
     asksFrom: (state) => module.firstSlotToPrepare(essential(state)),
@@ -47,7 +45,7 @@ export const everyRun: Run<LeaderModule> = (module) => {
   const model = multiPaxosModel({
     protocol,
     nodes: ["Bandra", "Kurla", "Andheri"],
-    slots: 1,
+    slots,
     asked: [
       { node: 0, command: "drains" },
       { node: 1, command: "pumps" },
@@ -58,5 +56,5 @@ export const everyRun: Run<LeaderModule> = (module) => {
     ],
     states: "essential, nacks unsaid",
   });
-  return modelCheck(model, multiPaxosPhrases);
+  return logCheck(model, quorums, slots);
 };

@@ -131,7 +131,7 @@ describe("the search", () => {
     ["FLP", "04"],
     ["jitter", "04b"],
     ["retry", "05"],
-    ["failover", "05"],
+    ["failover", "06"],
     ["skip prepare", "05"],
     ["joint consensus", "07"],
     ["clock drift", "07b"],

@@ -16,7 +16,7 @@ import {
   written,
   type Frame,
 } from "./marks.ts";
-import { isPromiseDrawn, type Box, type Column, type Sheet } from "./sheet.ts";
+import { faultOf, isPromiseDrawn, type Box, type Column, type Sheet } from "./sheet.ts";
 import { brokenRuleText, termsOf, titleOf } from "./words.ts";
 
 export interface Scene extends SheetLayout {
@@ -188,11 +188,8 @@ function isLearned(row: number, { slot, verdict }: Column, { slots }: Sheet): bo
 }
 
 /** A ring that tells the learner what to do matters more than a broken rule, whose words it would cover. */
-function drawOutline(
-  { fault, ring }: Box | Column,
-  frame: Frame,
-  { isTight, isNarrow, sheet, width }: Scene,
-): string {
+function drawOutline(part: Box | Column, frame: Frame, { isTight, isNarrow, sheet, width }: Scene): string {
+  const [fault, ring] = [faultOf(part), part.ring];
   if (ring !== undefined) return outlined(ring.isWarning ? "ring mistake" : "ring", frame, ring.text, width);
   if (fault === undefined) return "";
   return outlined("breach", frame, isTight || isNarrow ? "" : brokenRuleText(fault, sheet), width);

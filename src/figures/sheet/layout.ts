@@ -1,6 +1,14 @@
 import { fitText, textWidth, wrapText } from "../space-time/svg.ts";
 import type { Frame } from "./marks.ts";
-import { columnsIn, isPromiseDrawn, isProposersView, type Column, type Sheet, type Slot } from "./sheet.ts";
+import {
+  columnsIn,
+  faultOf,
+  isPromiseDrawn,
+  isProposersView,
+  type Column,
+  type Sheet,
+  type Slot,
+} from "./sheet.ts";
 import { describeFaultsInLog } from "./words.ts";
 
 /** Where the boxes of a sheet go, in pixels. */
@@ -122,7 +130,8 @@ function layOutLog(sheet: Sheet, page: Page): SheetLayout {
   const drawn = slots.filter((slot) => slot !== rest);
   const { pitch, wrapped } = rest === undefined ? whole : wrapSlots(drawn, sheet, page);
   const gap = pitch < 110 && !hasBrackets(sheet, isLive) ? 10 : 16;
-  const headHeight = isLive || columns.some(({ fault, status }) => fault ?? status === "crashed") ? 68 : 56;
+  const headHeight =
+    isLive || columns.some((column) => faultOf(column) ?? column.status === "crashed") ? 68 : 56;
   const y = (row: number): number => headHeight + row * (boxHeight + rowGap);
   const lineHeight = slotTitleHeight + y(rows.length) + slotFootHeight;
   const lines = wrapped.map((panels, nth) => ({ top: slotTitleHeight + nth * lineHeight, panels }));
@@ -240,7 +249,7 @@ function mostInteresting(
     chosenIn(index) !== undefined && indices.find((other) => chosenIn(other) === chosenIn(index)) === index;
   const interestOf = (index: number): number => {
     const { verdict, boxes, falseDecision, slot } = columns[index]!;
-    const isBroken = [columns[index]!, ...boxes].some(({ fault, ring }) => fault ?? ring?.isWarning);
+    const isBroken = [columns[index]!, ...boxes].some((part) => faultOf(part) ?? part.ring?.isWarning);
     // A slot's verdict needs one column for each chosen value, and its red marks come next.
     if (slot !== undefined && isFirstToChoose(index)) return 4;
     if (slot !== undefined && isBroken) return 3;

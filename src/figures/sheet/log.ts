@@ -199,7 +199,7 @@ function observed(slot: number, history: History, { events, sent }: Run): Sheet 
     if (first === undefined || column.fault !== undefined) return column;
     if (column.proposed.every((value) => isChosenBefore(history, value, first.at))) return column;
     const applied = decisionsIn(slot, first.node, events).findLast(({ at }) => at < first.at)?.value ?? null;
-    return { ...column, fault: { kind: "announced", applied } };
+    return { ...column, falseAnnouncement: { kind: "announced", applied } };
   });
   return { ...sheet, columns };
 }

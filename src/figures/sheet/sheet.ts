@@ -72,6 +72,8 @@ export interface Column {
   readonly verdict: Verdict;
   /** The rule that the proposer has broken. */
   readonly fault?: BrokenRuleInColumn;
+  /** It is not among the kinds of `fault`, because that union has been released. */
+  readonly falseAnnouncement?: FalseAnnouncement;
   /** A node has decided this value, although no quorum had voted for it here. */
   readonly falseDecision?: { readonly by: string; readonly value: string };
   /**
@@ -87,9 +89,13 @@ export interface Column {
 export type BrokenRuleInColumn =
   | { readonly kind: "two values" }
   /** By the proposer's own promises, that column may have chosen this other value, or any value if it is null. */
-  | { readonly kind: "rash"; readonly column: number; readonly value: string | null }
-  /** A heartbeat of this ballot covered the slot before the proposal was chosen. Its sender had applied this other value, if any. */
-  | { readonly kind: "announced"; readonly applied: string | null };
+  | { readonly kind: "rash"; readonly column: number; readonly value: string | null };
+
+/** A heartbeat of this ballot covered the slot before the proposal was chosen. Its sender had applied this other value, if any. */
+export interface FalseAnnouncement {
+  readonly kind: "announced";
+  readonly applied: string | null;
+}
 
 export interface Box {
   readonly votes: readonly string[];
@@ -136,6 +142,10 @@ export interface Verdict {
 }
 
 export const distinct = <T>(items: readonly T[]): readonly T[] => [...new Set(items)];
+
+/** The rule for which a box or the head of a column is marked in red. */
+export const faultOf = <Part extends Box | Column>(part: Part): Part["fault"] | FalseAnnouncement =>
+  part.fault ?? ("falseAnnouncement" in part ? part.falseAnnouncement : undefined);
 
 export const votesIn = (boxes: readonly Box[]): readonly string[] =>
   distinct(boxes.flatMap(({ votes }) => votes));

@@ -2,7 +2,7 @@
 import { formatCount } from "../../text/index.ts";
 import { tableText } from "../mime.ts";
 import { layOutSheet } from "./layout.ts";
-import type { Box, Column, Sheet, Slot } from "./sheet.ts";
+import { faultOf, type Box, type Column, type Sheet, type Slot } from "./sheet.ts";
 import { brokenRuleText, describeFaultsInLog, describeRest, describeVerdict, footOf } from "./words.ts";
 
 /** The width in pixels of a picture that has room for five columns, of one decision or of a slot. */
@@ -27,8 +27,9 @@ function tableOf(shown: readonly number[], sheet: Sheet, slot?: Slot): readonly 
   const columns = shown.map((index) => sheet.columns[index]!);
   const withApplied = (cells: readonly string[], last: string): readonly string[] =>
     slot?.applied.some(Boolean) ? [...cells, last] : cells;
-  const marked = (words: string, { fault, ring }: Box | Column): string => {
-    const remark = ring?.text ?? (fault && brokenRuleText(fault, sheet));
+  const marked = (words: string, part: Box | Column): string => {
+    const fault = faultOf(part);
+    const remark = part.ring?.text ?? (fault && brokenRuleText(fault, sheet));
     return remark === undefined ? words : `${words} ✗ ${remark}`;
   };
   const boxText = (box: Box): string =>

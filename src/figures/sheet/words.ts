@@ -3,12 +3,14 @@ import { groupedBy } from "../../protocols/core/index.ts";
 import { capitalise, formatCount, formatList } from "../../text/index.ts";
 import {
   columnsIn,
+  faultOf,
   isPromiseDrawn,
   isProposersView,
   type Box,
   type BrokenRuleInBox,
   type Column,
   type BrokenRuleInColumn,
+  type FalseAnnouncement,
   type Sheet,
   type Slot,
 } from "./sheet.ts";
@@ -37,7 +39,10 @@ export const termsOf = ({ isMeeting }: Sheet): typeof terms.paxos => terms[isMee
 export const titleOf = ({ label, owner }: Column, joint = " · "): string =>
   [label, owner].filter(Boolean).join(joint);
 
-export function brokenRuleText(broken: BrokenRuleInBox | BrokenRuleInColumn, sheet: Sheet): string {
+export function brokenRuleText(
+  broken: BrokenRuleInBox | BrokenRuleInColumn | FalseAnnouncement,
+  sheet: Sheet,
+): string {
   if (broken.kind === "two votes") return "voted twice";
   if (broken.kind === "two values") return "two values";
   if (broken.kind === "announced") return "announced as chosen";
@@ -145,8 +150,9 @@ export const describeFaultsInLog = (sheet: Sheet): readonly string[] =>
   sheet.slots!.flatMap((slot) => [
     ...columnsIn(slot, sheet).flatMap((index) => {
       const column = sheet.columns[index]!;
+      const leaders = faultOf(column);
       return [
-        ...(column.fault === undefined ? [] : [describeLeadersFault(column.fault, column, sheet)]),
+        ...(leaders === undefined ? [] : [describeLeadersFault(leaders, column, sheet)]),
         ...column.boxes.flatMap(({ fault }, row) =>
           fault === undefined ? [] : `${sheet.rows[row]!.name} ${describeVotersFault(fault, column, sheet)}.`,
         ),
@@ -161,7 +167,11 @@ export const describeFaultsInLog = (sheet: Sheet): readonly string[] =>
     ),
   ]);
 
-function describeLeadersFault(fault: BrokenRuleInColumn, column: Column, { columns }: Sheet): string {
+function describeLeadersFault(
+  fault: BrokenRuleInColumn | FalseAnnouncement,
+  column: Column,
+  { columns }: Sheet,
+): string {
   const { owner, label, slot, proposed } = column;
   const [leader, value] = [owner ?? "The leader", formatList(proposed)];
   const proposal = `${leader} proposed ${value} in slot ${slot} at ${label}`;
@@ -297,6 +307,10 @@ function boxInWords(row: number, column: Column, sheet: Sheet): string {
   return (parts.join(", ") || "empty") + remarksOn(box, sheet);
 }
 
-const remarksOn = ({ fault, ring }: Box | Column, sheet: Sheet): string =>
-  (fault === undefined ? "" : ` (a rule is broken: ${brokenRuleText(fault, sheet)})`) +
-  (ring === undefined ? "" : ` (${ring.text})`);
+function remarksOn(part: Box | Column, sheet: Sheet): string {
+  const fault = faultOf(part);
+  return (
+    (fault === undefined ? "" : ` (a rule is broken: ${brokenRuleText(fault, sheet)})`) +
+    (part.ring === undefined ? "" : ` (${part.ring.text})`)
+  );
+}

@@ -171,6 +171,7 @@ export const logSheetOf = (trace: Trace, seenBy?: string): Sheet =>
   readLog(trace, logLensFor(trace, undefined)!, { seenBy }).sheet;
 
 export const redMarksIn = (sheet: Sheet): readonly string[] => [
+  ...sheet.columns.flatMap(({ falseAnnouncement }) => falseAnnouncement?.kind ?? []),
   ...brokenRulesIn(sheet),
   ...sheet.slots!.flatMap(({ applied }) => applied.flatMap((one) => (one?.isUnchosen ? "unchosen" : []))),
 ];

@@ -16,7 +16,16 @@ import { leftAlone, stuckLog, underNewLeader, type Ending } from "./log-progress
 import { announcedIsChosen, appliedIsChosen, inEachSlot, sessionsWork } from "./log-proof.ts";
 import { logProtocol, type ListedLog } from "./log-protocol.ts";
 import { command, commandInWords, LogCluster, LogHabits, timeout } from "./log-runs.ts";
-import { lateEntries, lateReplies, longLog, replacedVote, type Scenario } from "./log-scenarios.ts";
+import {
+  lateCommands,
+  lateEntries,
+  lateReplies,
+  longLog,
+  replacedVote,
+  retryElsewhere,
+  sameRound,
+  type Scenario,
+} from "./log-scenarios.ts";
 import { noRival } from "./no-rival.ts";
 import { asProperties, quorumsIntersect } from "./paxos-checks.ts";
 import { acceptorSteps, oneValueInABallot, proposerSteps, type Rules } from "./paxos-proof.ts";
@@ -167,30 +176,36 @@ function splitQuorums(habits: LogHabits): ScriptedRun | string {
   return quorumsIntersect;
 }
 
-/** Tries runs of three nodes against the steps of the proof. */
+/** Tries a scenario's runs against the steps of the proof. */
 function tried(
   habits: LogHabits,
   more: readonly unknown[],
-  { name, outcome, runs }: Scenario,
+  { name, outcome, n = 3, runs }: Scenario,
 ): ScriptedRun | string {
-  const model = (Class: ProcessClass): Model<V> => withSteps(habits, modelOf(habits, Class, 3, []), more);
+  const model = (Class: ProcessClass): Model<V> => withSteps(habits, modelOf(habits, Class, n, []), more);
   const run = runs(habits).find(({ script }) => playIn(model(habits.Class), script).violation !== null);
   return run === undefined ? `Tried ${name}: ${outcome}.` : { name, script: run.script, modelOf: model };
+}
+
+/** What the listing of lesson 05b has to satisfy besides. */
+interface Additions {
+  readonly properties?: readonly unknown[];
+  readonly scenarios?: readonly Scenario[];
 }
 
 function checksWith(
   habits: LogHabits,
   stages: Checks["stages"],
   ending: Ending,
-  more: readonly unknown[] = [],
+  { properties = [], scenarios = [] }: Additions = {},
 ): Checks {
   return {
     stages,
     missing: habits.missing,
     proof: (model) => proofOf(habits, (model.nodes as readonly string[]).length),
     quorums: () => splitQuorums(habits),
-    steps: [lateReplies, lateEntries, longLog, ...(ending.hasCrashes ? [replacedVote] : [])].map(
-      (scenario) => () => tried(habits, more, scenario),
+    steps: [lateReplies, lateEntries, lateCommands, sameRound, longLog, ...scenarios].map(
+      (scenario) => () => tried(habits, properties, scenario),
     ),
     progress: () => stuckLog(habits, ending, (Class) => modelOf(habits, Class, 3, [])),
   };
@@ -286,5 +301,8 @@ export function ledgerChecks(Listed: ProcessClass): Checks {
       runs: 500,
     },
   ];
-  return checksWith(habits, stages, leftAlone, [sessionsWork]);
+  return checksWith(habits, stages, leftAlone, {
+    properties: [sessionsWork],
+    scenarios: [replacedVote, retryElsewhere],
+  });
 }

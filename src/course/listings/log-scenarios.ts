@@ -1,12 +1,15 @@
 /** Runs of Multi-Paxos that the searches are too small to reach, and that random runs seldom hit. */
+import { nodes, type NodeId } from "../../protocols/core/index.ts";
 import { command, LogCluster, type LogHabits } from "./log-runs.ts";
 
-const [bandra, kurla, andheri] = [0, 1, 2];
+const [bandra, kurla, andheri, dadar, colaba] = [0, 1, 2, 3, 4];
 
 export interface Scenario {
   readonly name: string;
   /** What a pass has shown. */
   readonly outcome: string;
+  /** Default: 3. */
+  readonly n?: number;
   readonly runs: (habits: LogHabits) => readonly LogCluster[];
 }
 
@@ -80,6 +83,31 @@ export const lateEntries: Scenario = {
   },
 };
 
+/** Only with five nodes can a quorum still vote at Bandra's ballot when both Bandra and its rival have promised a higher one. */
+export const lateCommands: Scenario = {
+  name: "commands at a leader that has promised a higher ballot",
+  outcome: "it does not announce a slot that it has lost",
+  n: 5,
+  runs({ Class, pay }) {
+    const run = new LogCluster(Class, 5);
+    const deliver = (kind: string, receivers: readonly NodeId[], slot?: number): void =>
+      run.deliver(
+        ({ to, message }) => message.kind === kind && message["slot"] === slot && receivers.includes(to),
+      );
+    run.elect(bandra, nodes(5));
+    run.elect(dadar, [dadar, bandra]);
+    for (const amount of [60, 150]) run.request(bandra, command(pay(amount)));
+    deliver("accept", [kurla, andheri, colaba], 1);
+    deliver("prepare", [andheri]);
+    deliver("promise", [dadar]);
+    deliver("accept", [andheri, dadar, bandra], 0);
+    deliver("accepted", [dadar], 0);
+    deliver("heartbeat", [bandra]);
+    deliver("accepted", [bandra], 1);
+    return [run];
+  },
+};
+
 export const replacedVote: Scenario = {
   name: "a crash after a takeover has replaced a vote",
   outcome: "the node reports the new one",
@@ -91,6 +119,34 @@ export const replacedVote: Scenario = {
     run.commit(kurla, pay(90), [kurla, bandra]);
     run.restart(bandra);
     run.takeOver(andheri, [andheri, bandra]);
+    return [run];
+  },
+};
+
+export const sameRound: Scenario = {
+  name: "two leaders in one round",
+  outcome: "a follower tells their ballots apart",
+  runs({ Class, pay }) {
+    const run = new LogCluster(Class, 3);
+    run.elect(bandra, [bandra, andheri]);
+    run.commit(bandra, pay(60), [bandra]);
+    run.elect(kurla, [kurla, andheri]);
+    run.commit(kurla, pay(90), [kurla, andheri]);
+    run.deliver(({ message }) => message.kind === "heartbeat");
+    return [run];
+  },
+};
+
+export const retryElsewhere: Scenario = {
+  name: "a retry at the next leader",
+  outcome: "it is not executed again",
+  runs({ Class, pay }) {
+    const run = new LogCluster(Class, 3);
+    for (const leader of [bandra, kurla]) {
+      run.takeOver(leader, [bandra, kurla, andheri]);
+      run.request(leader, command(pay(60)));
+      run.deliver(() => true);
+    }
     return [run];
   },
 };

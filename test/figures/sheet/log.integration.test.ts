@@ -80,6 +80,15 @@ describe("the sheet of a log", () => {
     expect(colourIn(voteSheet(trace, { seenBy: "2:3" }).svg)).toBe(colourIn(voteSheet(trace).svg));
   });
 
+  it("says “learned” in the chosen column of a node that has applied a value without voting for it there", () => {
+    const { trace } = staleVote(without.E);
+    const { columns, slots } = logSheetOf(trace);
+    expect(slots![1]!.applied[andheri]).toEqual({ value: "pay 150" });
+    expect(columns.findLast(({ slot }) => slot === 1)!.boxes[andheri]!.votes).toEqual([]);
+    expect(wordsIn(voteSheet(trace, { slots: { from: 1, to: 1 } }).svg)).toContain("learned");
+    expect(wordsIn(voteSheet(takeover().trace).svg)).not.toContain("learned");
+  });
+
   it("is a table for each slot in a terminal", () => {
     expect(sheetText(logSheetOf(staleVote(without.E).trace)).join("\n")).toMatchInlineSnapshot(`
       "Slot 0: chosen (no-op)

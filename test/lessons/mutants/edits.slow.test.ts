@@ -16,12 +16,15 @@ const classics: Record<string, string[]> = {
   "03-failures": ["an acceptor skips the write when it accepts the same value again"],
   "05-multi-paxos": [
     "the lowest report wins",
+    "a follower compares only the rounds",
+    "a deposed leader keeps its role",
     "an old vote counts",
     "an old promise counts",
     "fetched entries carry the ballot of their sender's last campaign",
   ],
   "05b-multi-paxos-in-code": [
     "the votes are not durable",
+    "a new ballot ends the sessions",
     "only a client's latest command counts as a duplicate",
   ],
   "08-fast-paxos": ["votes of all rounds count", "rounds are compared as strings"],

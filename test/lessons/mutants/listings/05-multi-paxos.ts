@@ -29,6 +29,7 @@ export const listing: Listing = {
       '"follower";\n    this.reports.clear();',
       '"follower";',
     ],
+    "a deposed leader keeps its role": ['    this.role = "follower";\n', ""],
     "a deposed leader keeps its proposals": ["this.proposals.clear();", ""],
     "a follower applies an entry that is not chosen": ["slot < commitIndex", "slot <= commitIndex"],
     "fetched entries are taken to begin at the commit index": [
@@ -38,6 +39,10 @@ export const listing: Listing = {
     "fetched entries carry the ballot of their sender's last campaign": [
       "ballot: this.promised, entries",
       "ballot: this.ballot, entries",
+    ],
+    "a follower compares only the rounds": [
+      "!sameBallot(vote.ballot, ballot)",
+      "vote.ballot.round !== ballot.round",
     ],
     "recovery stops at a gap": ["slot >= this.nextSlot", "slot === this.nextSlot"],
     "an acceptor keeps the old ballot of a vote": [

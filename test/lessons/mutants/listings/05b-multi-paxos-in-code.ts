@@ -18,6 +18,7 @@ export const listing: Listing = {
     ],
     "client 0 gets no session": [record, `if (client) ${record}`],
     "a refused payment is not recorded": [record, `if (answer === "paid") ${record}`],
+    "a new ballot ends the sessions": [" P: this.save();", " P: this.save();\n    this.sessions.clear();"],
     "the promise is not durable": ['"promised", ', ""],
     "the votes are not durable": [', "votes"]', "]"],
     "the balance is durable, but the sessions are not": ['"votes"]', '"votes", "balance"]'],

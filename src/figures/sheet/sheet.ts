@@ -144,7 +144,9 @@ export interface Verdict {
 export const distinct = <T>(items: readonly T[]): readonly T[] => [...new Set(items)];
 
 /** The rule for which a box or the head of a column is marked in red. */
-export const faultOf = <Part extends Box | Column>(part: Part): Part["fault"] | FalseAnnouncement =>
+export const faultOf = <Part extends Box | Column>(
+  part: Part,
+): Part["fault"] | FalseAnnouncement | undefined =>
   part.fault ?? ("falseAnnouncement" in part ? part.falseAnnouncement : undefined);
 
 export const votesIn = (boxes: readonly Box[]): readonly string[] =>

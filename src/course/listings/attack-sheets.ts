@@ -1,16 +1,19 @@
 /** The vote sheet after each step of a scripted run. */
 import type { Trace } from "../../engine/sim/index.ts";
-import type { LogSheetLens, SheetBallot, SheetLens } from "../../protocols/core/index.ts";
+import type { LogSheetLens, PbftSheetLens, SheetBallot, SheetLens } from "../../protocols/core/index.ts";
 import { isRecord } from "../../text/index.ts";
 import { formatValue, isBallot, storedSheets, type StoredSheets } from "../../figures/index.ts";
 import { logSheetAfter, withoutForecasts, type Span } from "../../figures/player/index.ts";
 import {
   compareSheetBallots,
   historyOf,
+  isAt,
   observersSheet,
   readLog,
+  readPbft,
   withBox,
   withColumn,
+  type PbftRun,
   type Sheet,
 } from "../../figures/sheet/index.ts";
 
@@ -55,6 +58,25 @@ export function logSheetsOf(
   const places = whole.places.filter(({ slot }) => slot < Math.max(1, rest));
   const sheetAfter = (span: Span): Sheet => logSheetAfter({ names, events }, span, lens, places);
   return storedSheets([{ from: 0, to: 0 }, ...steps].map(sheetAfter).map(withoutForecasts));
+}
+
+export function pbftSheetsOf(
+  run: PbftRun,
+  steps: readonly Span[],
+  lens: PbftSheetLens<unknown>,
+): StoredSheets {
+  const { places } = readPbft(run, lens);
+  const sheetAfter = ({ from, to }: Span): Sheet => {
+    const { sheet } = readPbft({ ...run, events: run.events.slice(0, to) }, lens, places);
+    // A step happens in its node's box for the first message that it receives or sends.
+    const event = run.events.slice(from, to).find((one) => one.kind === "send" || one.kind === "deliver");
+    const act = event && lens.read(event.message);
+    const column = places.findIndex((place) =>
+      act?.kind === "viewChange" ? place.view === act.view : act !== undefined && isAt(place, act),
+    );
+    return column === -1 ? sheet : withBox(sheet, event!.node, column, { isNew: true });
+  };
+  return storedSheets([{ from: 0, to: 0 }, ...steps].map(sheetAfter));
 }
 
 /** The decisions for which no quorum had voted when they were made. `at` is the position of the event. */

@@ -10,13 +10,14 @@ import {
   type CodeLine,
   type Handling,
   type Listing,
+  type StoredSheets,
   kindOf,
   pictureIn,
 } from "../../figures/index.ts";
 import { counterexamplePlaybackOf } from "../../figures/player/index.ts";
-import { readLog } from "../../figures/sheet/index.ts";
+import { distinct, readLog } from "../../figures/sheet/index.ts";
 import { playIn } from "../../tools/verify/index.ts";
-import { logSheetsOf, sheetsOf } from "./attack-sheets.ts";
+import { logSheetsOf, pbftSheetsOf, sheetsOf } from "./attack-sheets.ts";
 import type { ClassSource, ProcessClass } from "./class-source.ts";
 
 type V = ProtocolTypes;
@@ -43,11 +44,15 @@ export function playbackOfAttack(attack: Attack): Playback | null {
   const run = muted(() => playIn(model, script));
   if (run.violation === null && (attack.title === undefined || run.impossible !== null)) return null;
   const { trace } = run;
-  const liars = trace.names.filter((_, node) => isFaultyState(model.protocol.initial(node)));
+  const liars = [...trace.names.keys()].filter((node) => isFaultyState(model.protocol.initial(node)));
   const problem = problemIn(run)!;
   const title =
     attack.title ??
-    capitalise(liars.length === 0 ? `${problem}.` : `${formatList(liars)} lied, and ${problem}.`);
+    capitalise(
+      liars.length === 0
+        ? `${problem}.`
+        : `${formatList(liars.map((node) => trace.names[node]!))} lied, and ${problem}.`,
+    );
   // The first starts happen at time 0, and only set the scene.
   const playback = counterexamplePlaybackOf(trace, { title, from: 1 });
   const spans = tell(trace, undefined, "full").filter(({ at, from }) => at > 0 && from < trace.events.length);
@@ -69,11 +74,17 @@ export function playbackOfAttack(attack: Attack): Playback | null {
   const how = problemIn(proven) === problem ? "" : `: ${problemIn(proven)}`;
   const proofStep = proven.violation && `${capitalise(proven.violation.property)} fails${how}.`;
   const listing = { ...steps, ...(proofStep !== null && { proofStep }) };
-  const { sheet, logSheet } = pictureIn(model.protocol.phrases ?? {}) ?? {};
-  const sheets = sheet ? sheetsOf(trace, spans, sheet) : logSheet && logSheetsOf(trace, spans, logSheet);
-  if (sheets === undefined) return { ...withoutIdleMessages(playback), listing };
-  const values = logSheet ? readLog(trace, logSheet).values : playback.values;
-  return { ...withoutStage(playback), values, listing: { ...listing, sheets } };
+  const { sheet, logSheet, pbftSheet } = pictureIn(model.protocol.phrases ?? {}) ?? {};
+  const onSheets = (sheets: StoredSheets, values: readonly string[]): Playback => ({
+    ...withoutStage(playback),
+    values,
+    listing: { ...listing, sheets },
+  });
+  if (sheet) return onSheets(sheetsOf(trace, spans, sheet), playback.values);
+  if (logSheet) return onSheets(logSheetsOf(trace, spans, logSheet), readLog(trace, logSheet).values);
+  if (pbftSheet === undefined) return { ...withoutIdleMessages(playback), listing };
+  const sheets = pbftSheetsOf({ ...trace, liars }, spans, pbftSheet);
+  return onSheets(sheets, distinct(sheets.columns.flatMap(({ proposed }) => proposed)));
 }
 
 /** A liar sends everything that it can, and the narration should mention only what arrives. */

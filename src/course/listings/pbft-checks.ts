@@ -9,6 +9,7 @@ import {
   protocolOf,
   sameData,
   type Effect,
+  type LoggedEvent,
   type NodeId,
   type Property,
   type Protocol,
@@ -43,6 +44,8 @@ interface Setting {
   readonly valuesIn: (view: number) => readonly string[];
   /** The reports that the liar has heard before the start. */
   readonly heard?: readonly Report[];
+  /** What had happened before the start, which the sheet needs so as not to blame a replica for it. */
+  readonly earlier?: readonly LoggedEvent[];
 }
 
 /**
@@ -128,8 +131,13 @@ function withTimer(protocol: Protocol<V>, liars: readonly NodeId[], lastView: nu
   };
 }
 
-function narrated(habits: Habits, Class: ProcessClass, size: number): Protocol<V> {
-  const protocol = habits.changed.length === 0 ? pbftProtocol(Class, size) : protocolOf(Class, size);
+function narrated(
+  habits: Habits,
+  Class: ProcessClass,
+  size: number,
+  earlier?: Setting["earlier"],
+): Protocol<V> {
+  const protocol = habits.changed.length === 0 ? pbftProtocol(Class, size, earlier) : protocolOf(Class, size);
   return habits.withValues(protocol) as unknown as Protocol<V>;
 }
 
@@ -140,8 +148,8 @@ function modelOf(
   setting: Setting,
   more: readonly Property<V>[] = [],
 ): Model<ProtocolTypes> {
-  const { liar, views, valuesIn } = setting;
-  const protocol = withTimer(narrated(habits, Class, n), [liar], views.at(-1)!);
+  const { liar, views, valuesIn, earlier } = setting;
+  const protocol = withTimer(narrated(habits, Class, n, earlier), [liar], views.at(-1)!);
   const onMessages = habits.changed.length > 0 ? [] : [oneCertificateInAView(liar), ...more];
   const model: Model<V> = {
     protocol: { ...withFaulty(protocol, { [liar]: saysAnything(habits, setting) }), name: protocol.name },
@@ -198,6 +206,7 @@ function afterTenViews(habits: Habits, Class: ProcessClass): Model<ProtocolTypes
     views: [10, 11],
     valuesIn: (view: number) => (view === 11 ? ["", "pumps"] : []),
     heard: heard as unknown as Report[],
+    earlier: run.events,
   };
   const model = modelOf(habits, Class, setting, [
     executionsAreSupported(3, habits.quorums.commits),

@@ -3,46 +3,24 @@ import {
   formatData,
   phrasesOfMessages,
   protocolOf,
-  type Face,
-  type Glyph,
-  type Glyphs,
+  type LoggedEvent,
   type MessageTable,
   type Name,
-  type NodeId,
+  type PbftAct as Message,
+  type PbftReport as Report,
+  type PbftVote as Vote,
   type Phrasebook,
   type Picture,
   type Protocol,
 } from "../../protocols/core/index.ts";
-import { tallyOf } from "../../protocols/properties/index.ts";
 import { formatList } from "../../text/index.ts";
 import type { ProcessClass } from "./class-source.ts";
+import { isListed } from "./pbft-runs.ts";
 
-export interface Vote {
-  readonly view: number;
-  readonly value: string;
-}
-
-/** A signed view-change message. */
-export interface Report {
-  readonly view: number;
-  readonly signer: NodeId;
-  readonly certificate: Vote | null;
-}
-
-type Message =
-  | ({ readonly kind: "prePrepare"; readonly reports: readonly Report[] } & Vote)
-  | ({ readonly kind: "prepare" } & Vote)
-  | ({ readonly kind: "commit" } & Vote)
-  | ({ readonly kind: "viewChange" } & Report);
+export type { Report, Vote };
 
 export interface ListedPbft {
-  readonly state: {
-    readonly view: number;
-    readonly supported: Vote | null;
-    readonly certificate: Vote | null;
-    readonly prepares: readonly NodeId[];
-    readonly commits: readonly NodeId[];
-  };
+  readonly state: unknown;
   readonly message: Message;
   readonly request: { readonly kind: "request"; readonly value: string };
   readonly persisted: never;
@@ -83,36 +61,24 @@ const messages: MessageTable<Message> = {
   },
 };
 
-const token = (vote: Vote | null): Glyph =>
-  vote === null ? { token: null } : { token: vote.value, at: `${vote.view}` };
-
-function face(message: Message): Face {
-  const word = message.kind.replace(/[A-Z]/, (capital) => `-${capital.toLowerCase()}`);
-  const view = { badge: `${message.view}` };
-  if (message.kind !== "viewChange") return { word, glyphs: [view, { token: message.value }] };
-  return { word, glyphs: message.certificate === null ? [view] : [view, token(message.certificate)] };
-}
-
-function memory(state: ListedPbft["state"], quorum: number, name: Name): Glyphs {
-  const { view, supported, certificate, prepares, commits } = state;
-  const isPreparing = supported !== null && supported.view !== certificate?.view;
-  return {
-    view: { badge: `${view}` },
-    ...(certificate && { certificate: token(certificate) }),
-    ...(isPreparing
-      ? { prepares: tallyOf(prepares, name, quorum, supported.value) }
-      : certificate && { commits: tallyOf(commits, name, quorum, certificate.value) }),
-  };
-}
-
-export function pbftProtocol(Class: ProcessClass, n: number): Protocol<ListedPbft> {
+/**
+ * The picture has only a sheet, since an attack shows no stage. Its quorum is the least that is safe, whatever the program uses.
+ * @param earlier what had happened before the model starts.
+ */
+export function pbftProtocol(
+  Class: ProcessClass,
+  n: number,
+  earlier: readonly LoggedEvent[] = [],
+): Protocol<ListedPbft> {
   const picture: Picture<ListedPbft> = {
     disk: () => ({}),
-    memory: (state, _, name) => memory(state, n - Math.floor((n - 1) / 3), name),
-    role: ({ view }, self) => (view % n === self ? "primary" : "backup"),
-    isLeader: ({ view }, self) => view % n === self,
-    face,
-    kinds: Object.keys(messages),
+    memory: () => ({}),
+    face: ({ kind }) => ({ word: kind, glyphs: [] }),
+    pbftSheet: {
+      quorum: Math.floor((n + Math.floor((n - 1) / 3)) / 2) + 1,
+      read: (message) => (isListed(message) ? message : undefined),
+      earlier,
+    },
   };
   const phrases: Partial<Phrasebook<ListedPbft>> = {
     ...phrasesOfMessages(messages),

@@ -64,6 +64,10 @@ const shapes: Shapes = {
   viewChange: report,
 };
 
+/** Whether a message is one of the lesson's. An edited program may send others. */
+export const isListed = (message: { readonly kind: string }): boolean =>
+  Object.hasOwn(shapes, message.kind) && fits(message, shapes[message.kind]!);
+
 /** What a program shows of itself among four correct replicas. */
 export class Habits {
   readonly Class: ProcessClass;

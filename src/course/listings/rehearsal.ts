@@ -4,6 +4,7 @@ import type {
   Chooser,
   Effect,
   Input,
+  LoggedEvent,
   NodeId,
   Protocol,
   ProtocolTypes,
@@ -31,6 +32,8 @@ export class Rehearsal {
   readonly decisions: { readonly node: NodeId; readonly decision: unknown }[] = [];
   /** The messages of nodes that do not run the program, such as clients and liars. */
   readonly supplied: Envelope[] = [];
+  /** The sends, deliveries and decisions, in order. */
+  readonly events: LoggedEvent[] = [];
   readonly #protocol: Protocol<V>;
   readonly #states: unknown[];
   readonly #inputs: Input<V>[][];
@@ -140,6 +143,7 @@ export class Rehearsal {
 
   #arrive({ from, to, message }: Envelope): void {
     this.script.push({ kind: "deliver", from, to, message });
+    this.events.push({ kind: "deliver", node: to, from, message });
     this.#step(to, { kind: "message", from, message });
   }
 
@@ -153,6 +157,7 @@ export class Rehearsal {
     this.#inputs[self]!.push(input);
     for (const effect of effects) {
       if (effect.kind === "decide") this.decisions.push({ node: self, decision: effect.decision });
+      if (effect.kind === "decide" || effect.kind === "send") this.events.push({ ...effect, node: self });
       if (effect.kind === "persist") this.#disks.set(self, effect.value);
       if ("timer" in effect) this.#stop(self, effect.timer);
       if (effect.kind === "set-timer") {

@@ -50,9 +50,10 @@ export function storedSheets(sheets: readonly Sheet[]): StoredSheets {
     const index = columns.findIndex((other) => sameData(other, column));
     return index === -1 ? columns.push(column) - 1 : index;
   }
-  const frames = sheets.map(({ rows, slots, columns: own }) => ({
+  const frames = sheets.map(({ rows, slots, quorum, columns: own }) => ({
     rows,
     ...(slots && { slots }),
+    ...(quorum !== undefined && { quorum }),
     columns: own.map(indexOf),
   }));
   return { columns, frames };

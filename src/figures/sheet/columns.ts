@@ -1,7 +1,7 @@
 /** Draws the rows and columns of a sheet, whether of one decision or of a log. It knows no protocol and no scene. */
 import { hueAmong, hueInLog } from "../hues.ts";
 import { fitText, group, text, textWidth } from "../space-time/svg.ts";
-import type { SheetLayout } from "./layout.ts";
+import type { SheetLayout } from "./geometry.ts";
 import {
   arrow,
   bar,
@@ -56,7 +56,7 @@ export function drawColumns(
 }
 
 /** Below a name stand the node's status and, in a log, its one promise. */
-const drawNames = ({ sheet, names, inset, y, boxHeight }: Scene): string =>
+export const drawNames = ({ sheet, names, inset, y, boxHeight }: Scene): string =>
   sheet.rows
     .map(({ status, promised }, row) => {
       const lines = [promised, status].filter((line) => line !== undefined).length;

@@ -4,7 +4,8 @@ import { drawCaption, drawHeading, drawPage } from "../space-time/canvas.ts";
 import { element, round } from "../space-time/svg.ts";
 import { layOutSheet } from "./layout.ts";
 import { legendOf } from "./legend.ts";
-import { decisionStyle, sheetStyle } from "./marks.ts";
+import { decisionStyle, logSheetStyle, sheetStyle } from "./marks.ts";
+import { isPbft } from "./pbft/sheet.ts";
 import type { Sheet } from "./sheet.ts";
 import type { Scene } from "./columns.ts";
 import { drawTable, heightOf } from "./table.ts";
@@ -23,7 +24,10 @@ export function drawSheet(sheet: Sheet, { title, alt, width: maxWidth, values }:
   const top = heading.bottom + 8;
   const notes = [rest && describeRest(rest), noteOn(omitted)];
   const caption = drawCaption(
-    [scene.isTight ? describeBrokenRules(sheet) : undefined, notes.filter(Boolean).join(" ")],
+    // The table of PBFT has its own notes.
+    isPbft(sheet)
+      ? [undefined, undefined]
+      : [scene.isTight ? describeBrokenRules(sheet) : undefined, notes.filter(Boolean).join(" ")],
     top + heightOf(scene),
     width,
   );
@@ -32,7 +36,7 @@ export function drawSheet(sheet: Sheet, { title, alt, width: maxWidth, values }:
     alt,
     width,
     height: caption.bottom + 10,
-    style: sheet.slots === undefined ? decisionStyle : sheetStyle,
+    style: isPbft(sheet) ? sheetStyle : sheet.slots === undefined ? decisionStyle : logSheetStyle,
     content: [
       heading.svg,
       element("g", { transform: `translate(0 ${round(top)})` }, drawTable(scene)),

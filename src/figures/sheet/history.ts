@@ -4,6 +4,7 @@ import {
   compareBallots,
   formatBallot,
   type Ballot,
+  type LoggedEvent,
   type NodeId,
   type SheetAct,
   type SheetBallot,
@@ -17,13 +18,6 @@ export interface Log {
   readonly names: readonly string[];
   readonly events: readonly (Trace["events"][number] | LoggedEvent)[];
 }
-
-export type LoggedEvent = { readonly node: NodeId } & (
-  | { readonly kind: "send"; readonly message: unknown }
-  | { readonly kind: "deliver"; readonly from: NodeId; readonly message: unknown }
-  | { readonly kind: "decide"; readonly decision: unknown }
-  | { readonly kind: "crash" | "start" }
-);
 
 /** A vote that a promise reports. */
 export interface Report {

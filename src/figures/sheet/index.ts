@@ -1,20 +1,15 @@
 export { drawSheet } from "./draw.ts";
 export { voteSheet, type VoteSheetOptions } from "./figure.ts";
 export { hiddenVotes, lateVote, rashProposal, type Voter } from "./broken-rules.ts";
-export {
-  compareSheetBallots,
-  historyOf,
-  maxBallots,
-  type Deed,
-  type History,
-  type LoggedEvent,
-} from "./history.ts";
+export { compareSheetBallots, historyOf, maxBallots, type Deed, type History } from "./history.ts";
 export { boxHeights, layOutSheet } from "./layout.ts";
 export { legendOf } from "./legend.ts";
 export { listedLogLens } from "./log-lens.ts";
 export { readLog, type LogPlace, type LogView } from "./log.ts";
 export { sheetStyle } from "./marks.ts";
 export { observersSheet } from "./observer.ts";
+export { isAt, type PbftRun } from "./pbft/events.ts";
+export { readPbft } from "./pbft/read.ts";
 export { proposersSheet } from "./proposer.ts";
 export {
   distinct,

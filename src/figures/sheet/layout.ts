@@ -1,5 +1,7 @@
 import { fitText, textWidth, wrapText } from "../space-time/svg.ts";
-import type { Frame } from "./marks.ts";
+import type { Page, Panel, SheetLayout } from "./geometry.ts";
+import { layOutPbft } from "./pbft/layout.ts";
+import { isPbft } from "./pbft/sheet.ts";
 import {
   columnsIn,
   faultOf,
@@ -10,54 +12,6 @@ import {
   type Slot,
 } from "./sheet.ts";
 import { describeFaultsInLog } from "./words.ts";
-
-/** Where the boxes of a sheet go, in pixels. */
-export interface SheetLayout {
-  readonly width: number;
-  readonly height: number;
-  /** Where the names begin. */
-  readonly inset: number;
-  /** The indices of the columns that are drawn. */
-  readonly shown: readonly number[];
-  /** How many columns there was no room for. */
-  readonly omitted: number;
-  readonly names: readonly string[];
-  readonly boxWidth: number;
-  readonly boxHeight: number;
-  /** The space between two columns, in the middle of which a promise is drawn. */
-  readonly gap: number;
-  /** Whether the columns are too narrow for words, so that values are drawn as shapes alone. */
-  readonly isTight: boolean;
-  /** Whether the columns of a log are too narrow for both a value's word and its shape. */
-  readonly isNarrow?: boolean;
-  /** The slots of a log wrap like lines of music. */
-  readonly lines?: readonly Line[];
-  /** If a figure of a log wraps, its unused slots get a few words instead of empty boxes. */
-  readonly rest?: Slot | undefined;
-  /** The sentences about a log's red marks, wrapped to stand below its last line. */
-  readonly notes?: readonly string[];
-  readonly x: (column: number) => number;
-  /** Measured from the top of the columns' heads in their line. With the number of rows, it gives the top of the feet. */
-  readonly y: (row: number) => number;
-  /** The box of a row in a column, or the column's head if the row is null. */
-  readonly frameOf: (row: number | null, column: number) => Frame;
-}
-
-export interface Line {
-  /** The top of its columns' heads. */
-  readonly top: number;
-  readonly panels: readonly Panel[];
-}
-
-/** A slot's columns, and after them a narrow one for what the nodes have applied. */
-export interface Panel {
-  readonly slot: Slot;
-  readonly shown: readonly number[];
-  readonly x: number;
-  readonly width: number;
-  /** The middle of its ballots' columns. */
-  readonly middle: number;
-}
 
 const margin = 16;
 /** A box that can be tapped has to be higher than its marks need. */
@@ -81,8 +35,9 @@ export function layOutSheet(
   const inset = isLive ? 2 : margin;
   const left = inset + 6 + Math.max(textWidth("restarted", 11), ...names.map((name) => textWidth(name, 14)));
   const room = maxWidth - left - margin / 2;
-  if (sheet.slots !== undefined)
-    return layOutLog(sheet, { names, inset, boxHeight, left: left + 3, room: room - 3, isLive });
+  const page = { names, inset, boxHeight, left: left + 3, room: room - 3, isLive };
+  if (sheet.slots !== undefined) return layOutLog(sheet, page);
+  if (isPbft(sheet)) return layOutPbft(sheet, page);
   const shown = mostInteresting([...columns.keys()], columns, Math.floor(room / minPitch));
   const pitch = Math.min(maxPitch, room / shown.length);
   const gap = pitch < 110 ? 12 : 20;
@@ -111,13 +66,6 @@ export function layOutSheet(
       ...(row === null ? { y: 4, height: 52 } : { y: y(row), height: boxHeight }),
     }),
   };
-}
-
-interface Page extends Pick<SheetLayout, "names" | "inset" | "boxHeight"> {
-  /** Where the columns begin, and how much room they have. */
-  readonly left: number;
-  readonly room: number;
-  readonly isLive: boolean;
 }
 
 function layOutLog(sheet: Sheet, page: Page): SheetLayout {

@@ -3,6 +3,8 @@ import type { LegendEntry } from "../space-time/canvas.ts";
 import { fitText, group } from "../space-time/svg.ts";
 import { around, arrow, bar, centred, hatching, rect, shape } from "./marks.ts";
 import type { Scene } from "./columns.ts";
+import { pbftLegend } from "./pbft/marks.ts";
+import { isPbft } from "./pbft/sheet.ts";
 import { isPromiseDrawn } from "./sheet.ts";
 import { termsOf } from "./words.ts";
 
@@ -11,6 +13,11 @@ import { termsOf } from "./words.ts";
  * where the learner first meets them.
  */
 export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = false): readonly LegendEntry[] {
+  if (isPbft(sheet))
+    return pbftLegend(
+      shown.map((column) => sheet.columns[column]!),
+      isLive,
+    );
   const columns = shown.map((column) => sheet.columns[column]!);
   const boxes = columns.flatMap((column) => column.boxes);
   const promises = columns.flatMap((column) =>

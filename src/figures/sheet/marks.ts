@@ -137,7 +137,10 @@ export function stamp(word: string, hue: number, at: Point, size: number): strin
   return element(
     "g",
     { class: `stamp ${hueClass(hue)}`, transform: `translate(${round(at.x)} ${round(at.y)}) rotate(-5)` },
-    [rect("", around(origin, 6.2 * size, 2 * size), 5), centred("", origin, size, word.toUpperCase())],
+    [
+      rect("", around(origin, (word.length + 0.2) * size, 2 * size), 5),
+      centred("", origin, size, word.toUpperCase()),
+    ],
   );
 }
 
@@ -198,8 +201,8 @@ text{font-weight:600}.mid{text-anchor:middle}
 .rim{fill:none;stroke:currentColor;stroke-width:3}
 `);
 
-/** For any sheet, including that of a log. */
-export const sheetStyle =
+/** What the sheet of a log needs. */
+export const logSheetStyle =
   decisionStyle +
   scoped(`
 .brown{color:color-mix(in srgb,#9c6b4a 70%,var(--ink))}.teal{color:color-mix(in srgb,#00a5b5 70%,var(--ink))}
@@ -208,4 +211,13 @@ export const sheetStyle =
 .check{stroke:var(--paper);stroke-width:2}.no-op .check{stroke:var(--ink)}
 .standing .promise{stroke-width:2.5}.brace{stroke:var(--muted);stroke-width:1.5}.wrong{fill:var(--fault)}
 .hole{fill:var(--ink);fill-opacity:.06;stroke:var(--ink);stroke-width:2;stroke-dasharray:7 5}
+`);
+
+/** For any sheet, including that of PBFT. */
+export const sheetStyle =
+  logSheetStyle +
+  scoped(`
+.hollow .shape{fill:var(--paper);stroke:currentColor;stroke-width:.3}circle.hollow{fill:var(--paper)}
+.liar{fill:var(--ink);fill-opacity:.09}.pending{stroke-dasharray:2 5}
+.cross{stroke:var(--ink);stroke-width:3}.cross.backing{stroke:var(--paper);stroke-width:7}
 `);

@@ -11,6 +11,8 @@ export interface Sheet {
   readonly isMeeting?: boolean;
   /** A log has one sheet for each slot. They share the rows, and their columns follow one another. */
   readonly slots?: readonly Slot[];
+  /** Only the sheet of PBFT states the size of a quorum. Its columns and boxes have further fields. */
+  readonly quorum?: number;
 }
 
 export interface Slot {
@@ -58,6 +60,7 @@ export interface Row {
   readonly promised?: string;
   /** The sheet is the view of another node, which does not know what this one has applied. */
   readonly isUnseen?: true;
+  readonly isLiar?: true;
 }
 
 export interface Column {

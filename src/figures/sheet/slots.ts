@@ -1,7 +1,8 @@
 /** Draws what a log adds to the columns of a sheet: each slot's title and verdict, and who has applied it. */
 import { element, fitText, group, round, textWidth, type Point } from "../space-time/svg.ts";
 import { drawColumns, hueIn, type Scene } from "./columns.ts";
-import { appliedWidth, noteHeight, type Line, type Panel } from "./layout.ts";
+import type { Line, Panel } from "./geometry.ts";
+import { appliedWidth, noteHeight } from "./layout.ts";
 import { around, centred, hueClass, outlined, rect, stamp, tick, wordPill, written } from "./marks.ts";
 import { isProposersView, type Column } from "./sheet.ts";
 import { slotFootOf, slotTitleOf } from "./words.ts";

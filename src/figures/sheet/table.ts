@@ -3,14 +3,19 @@ import { group, type Point } from "../space-time/svg.ts";
 import { drawColumns, hueIn, tokens, writerIn, type Scene } from "./columns.ts";
 import { footHeight } from "./layout.ts";
 import { centred, hueClass, outlined, rect, stamp } from "./marks.ts";
+import { drawPbft } from "./pbft/draw.ts";
+import { isPbft } from "./pbft/sheet.ts";
 import type { Column } from "./sheet.ts";
 import { drawSlots } from "./slots.ts";
 import { footOf, noQuorum } from "./words.ts";
 
 export const heightOf = ({ height }: Scene): number => height;
 
-export const drawTable = (scene: Scene): string =>
-  group("sheet", [scene.sheet.slots === undefined ? drawColumns(scene, drawFoot) : drawSlots(scene)]);
+export function drawTable(scene: Scene): string {
+  const { sheet } = scene;
+  if (isPbft(sheet)) return group("sheet", [drawPbft({ ...scene, sheet })]);
+  return group("sheet", [sheet.slots === undefined ? drawColumns(scene, drawFoot) : drawSlots(scene)]);
+}
 
 function drawFoot(column: Column, index: number, scene: Scene): string {
   const { boxWidth, isTight, sheet } = scene;

@@ -1,6 +1,8 @@
 /** The words on a sheet, and the sheet in sentences for readers who cannot see it. */
 import { groupedBy } from "../../protocols/core/index.ts";
 import { capitalise, formatCount, formatList } from "../../text/index.ts";
+import { isPbft } from "./pbft/sheet.ts";
+import { describePbft } from "./pbft/words.ts";
 import {
   columnsIn,
   faultOf,
@@ -200,6 +202,7 @@ const namesOf = (rows: readonly number[], sheet: Sheet): string =>
 
 /** One line for each column or slot, and one for the rows that have a status. */
 export function describeSheet(sheet: Sheet): readonly string[] {
+  if (isPbft(sheet)) return describePbft(sheet);
   const statuses = sheet.rows.flatMap(({ name, status }) =>
     status === undefined ? [] : `${name} ${status === "silent" ? "is" : "has"} ${status}.`,
   );

@@ -211,7 +211,18 @@ export type {
   Picture,
   Voter,
 } from "./picture.ts";
-export type { LogAct, LogSheetLens, SheetAct, SheetBallot, SheetLens } from "./sheet.ts";
+export type {
+  LogAct,
+  LoggedEvent,
+  LogSheetLens,
+  PbftAct,
+  PbftReport,
+  PbftSheetLens,
+  PbftVote,
+  SheetAct,
+  SheetBallot,
+  SheetLens,
+} from "./sheet.ts";
 export {
   forServers,
   keepingOrder,

@@ -1,5 +1,5 @@
 import type { Name, NodeId } from "./nodes.ts";
-import type { LogSheetLens, SheetLens } from "./sheet.ts";
+import type { LogSheetLens, PbftSheetLens, SheetLens } from "./sheet.ts";
 import type { ProtocolTypes } from "./vocabulary.ts";
 
 /** Describes how the stage draws a protocol's nodes and messages. No verdict depends on it. */
@@ -23,6 +23,8 @@ export interface Picture<V extends ProtocolTypes> {
   readonly sheet?: SheetLens<V["message"]>;
   /** @internal How to read a run as one vote sheet for each slot. */
   readonly logSheet?: LogSheetLens<V["message"], V["decision"]>;
+  /** @internal How to read a run as a vote sheet with prepares and commits. */
+  readonly pbftSheet?: PbftSheetLens<V["message"]>;
 }
 
 /**

@@ -48,6 +48,41 @@ export interface LogSheetLens<Message, Decision> extends Pick<SheetLens<Message>
   readonly changesMembers?: (message: Message) => boolean;
 }
 
+/** An event of a run that the simulator has not recorded, such as one on a board. */
+export type LoggedEvent = { readonly node: NodeId } & (
+  | { readonly kind: "send"; readonly message: unknown }
+  | { readonly kind: "deliver"; readonly from: NodeId; readonly message: unknown }
+  | { readonly kind: "decide"; readonly decision: unknown }
+  | { readonly kind: "crash" | "start" }
+);
+
+export interface PbftVote {
+  readonly view: number;
+  readonly value: string;
+}
+
+/** A signed view-change message. */
+export interface PbftReport {
+  readonly view: number;
+  readonly signer: NodeId;
+  readonly certificate: PbftVote | null;
+}
+
+/** The messages of PBFT for one sequence number. */
+export type PbftAct =
+  | ({ readonly kind: "prePrepare"; readonly reports: readonly PbftReport[] } & PbftVote)
+  | ({ readonly kind: "prepare" } & PbftVote)
+  | ({ readonly kind: "commit" } & PbftVote)
+  | ({ readonly kind: "viewChange" } & PbftReport);
+
+/** Every node is a replica, and they take turns as the primary. */
+export interface PbftSheetLens<Message> {
+  readonly quorum: number;
+  readonly read: (message: Message) => PbftAct | undefined;
+  /** If the nodes start in the middle of a run, what had happened until then. */
+  readonly earlier?: readonly LoggedEvent[];
+}
+
 export interface SheetLens<Message> {
   readonly voters: readonly NodeId[];
   readonly read: (message: Message) => readonly SheetAct[];

@@ -1,6 +1,7 @@
 /** What the vote sheet shows of a game, and which message or event each of its boxes offers. */
 import { namesOf, type Model } from "../../engine/check/index.ts";
 import {
+  type LoggedEvent,
   sameData,
   type LogAct,
   type NodeId,
@@ -21,7 +22,6 @@ import {
   withBox,
   withColumn,
   type Column,
-  type LoggedEvent,
   type LogPlace,
   type Sheet,
   type Slot,

@@ -3,9 +3,10 @@ import { sheetAt, type Playback } from "../../../src/figures/index.ts";
 import type { Sheet } from "../../../src/figures/sheet/index.ts";
 import { ClassSource } from "../../../src/course/listings/class-source.ts";
 import { searchFor } from "../../../src/course/listings/harness.ts";
-import { durablePaxosHarness, paxosHarness } from "../../../src/course/listings/index.ts";
+import { durablePaxosHarness, paxosHarness, pbftHarness } from "../../../src/course/listings/index.ts";
 import { playIn } from "../../../src/tools/verify/index.ts";
 import type { CodeCell } from "../../../src/kernel/ipynb/index.ts";
+import { redMarksIn } from "../../figures/sheet/pbft/runs.ts";
 import { cellsOf } from "../../lessons/mutants/listing.ts";
 import { written } from "../../lessons/lessons.ts";
 import { inTurn } from "../../support/turns.ts";
@@ -15,7 +16,9 @@ const stepsOf = ({ situations }: Playback) => situations.flatMap(({ moves }) => 
 
 const htmlOf = (result: object) => Reflect.get(result, Symbol.for("Jupyter.display"))()["text/html"];
 
-function isHarmMarked({ columns, slots }: Sheet) {
+function isHarmMarked(sheet: Sheet) {
+  const { columns, slots, quorum } = sheet;
+  if (quorum !== undefined) return redMarksIn(sheet).length > 0;
   if (slots === undefined)
     return (
       new Set(columns.flatMap(({ verdict }) => verdict.values)).size > 1 ||
@@ -87,8 +90,7 @@ describe.each(listings)(
         );
         expect(steps.length, letter).toBe(stepsOf(attack).length);
         expect(steps.length, letter).toBeLessThanOrEqual(26);
-        if (sheets !== undefined && step !== undefined)
-          expect(isHarmMarked(sheetAt(sheets, steps.length)), letter).toBe(true);
+        if (step !== undefined) expect(isHarmMarked(sheetAt(sheets!, steps.length)), letter).toBe(true);
         const struck = methods
           .find(({ name }) => name === method)!
           .lines.findIndex((line) => line.letter === letter);
@@ -199,5 +201,41 @@ describe("an edited listing", { timeout: 300_000 }, () => {
     ["H", ["    this.wanted = value;", "    while (value);"], "`step` never ends"],
   ])("is refused with the reason (%#)", async (letter, edit, message) => {
     await expect(strike(letter, ...edit)).rejects.toThrow(message);
+  });
+});
+
+describe("the counterexample to an edit of PBFT", { timeout: 300_000 }, () => {
+  async function sheetsAfter(...edit: string[]): Promise<readonly Sheet[] | undefined> {
+    const html: string = htmlOf(await pbftHarness.check(await classIn("09-byzantine", edit)));
+    const { listing }: Playback = JSON.parse(
+      /<script type="application\/json">(.*?)<\/script>/s.exec(html)![1]!,
+    );
+    return listing!.sheets?.frames.map((_, step) => sheetAt(listing!.sheets!, step));
+  }
+
+  test("shows the views before its first step, and blames nobody for them", async () => {
+    const sheets = (await sheetsAfter("b.view - a.view", "a.view - b.view"))!;
+    expect(sheets[0]!.columns.map(({ label, verdict }) => [label, verdict.values])).toEqual([
+      ["view 9", []],
+      ["view 10", ["(empty)"]],
+      ["view 11", []],
+    ]);
+    expect(redMarksIn(sheets.at(-1)!)).toEqual([
+      "Bandra, view 11: ignored certificate",
+      "Kurla, view 11: ignored certificate",
+    ]);
+  });
+
+  test("is judged by the quorum that is safe, and not by the program's own", async () => {
+    const last = (await sheetsAfter("Math.floor((this.n + this.faults) / 2)", "Math.floor(this.n / 2)"))!.at(
+      -1,
+    )!;
+    expect([last.quorum, last.rows.length]).toEqual([4, 5]);
+    expect(redMarksIn(last)).toContain("Kurla, view 0: executed on 3 commits");
+  });
+
+  test("is played on the stage if the messages are no longer the lesson's", async () => {
+    const edit = ["signer: this.id,", "signer: this.id, more: 1,", " B: if (", " B: if (false && "];
+    expect(await sheetsAfter(...edit, " F: if (", " F: if (false && ")).toBeUndefined();
   });
 });

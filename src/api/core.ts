@@ -1,5 +1,6 @@
 // Supported
 export {
+  andThen,
   type Answer,
   type Answered,
   type Ballot,
@@ -81,7 +82,6 @@ export {
 } from "../protocols/core/index.ts";
 
 // Used by the course
-export { andThen } from "../protocols/core/index.ts";
 export type { StateMachine as Service } from "../protocols/core/index.ts";
 
 export * from "./compat/core.ts";

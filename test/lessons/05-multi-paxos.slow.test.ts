@@ -165,7 +165,7 @@ test("the promises leave a gap in slot 3, which the takeover fills with a no-op"
   const views = ["what you could not see", "what you could conclude", "after your takeover"];
   const [, ...runs] = await rerun(["hidden-rows"], knobAt("show", views));
   expect(
-    runs.map(({ shown }) => shown.match(/(?<=^Slots? [2-5].*?: )[a-z ]+(?: \(.*?\))?(?=\. \d)/gm)),
+    runs.map(({ shown }) => shown.match(/(?<=^Slots? [2-5][^:]*: )[a-z ]+(?: \(.*?\))?(?=\. \d)/gm)),
   ).toEqual([
     [
       "chosen (must propose pay 80)",

@@ -2,7 +2,7 @@
 import { formatCount } from "../../text/index.ts";
 import { drawCaption, drawHeading, drawPage } from "../space-time/canvas.ts";
 import { element, round } from "../space-time/svg.ts";
-import { layOutSheet } from "./layout.ts";
+import { boxHeights, layOutSheet } from "./layout.ts";
 import { legendOf } from "./legend.ts";
 import { decisionStyle, logSheetStyle, sheetStyle } from "./marks.ts";
 import { isPbft } from "./pbft/sheet.ts";
@@ -18,7 +18,10 @@ export interface SheetLook extends Pick<Scene, "values"> {
 }
 
 export function drawSheet(sheet: Sheet, { title, alt, width: maxWidth, values }: SheetLook): string {
-  const scene: Scene = { ...layOutSheet(sheet, maxWidth), sheet, values };
+  // A name with both a promise and a status below it needs the whole height.
+  const isLow = sheet.slots !== undefined && !sheet.rows.some(({ promised, status }) => promised && status);
+  const layout = layOutSheet(sheet, maxWidth, false, isLow ? boxHeights.low : boxHeights.read);
+  const scene: Scene = { ...layout, sheet, values };
   const { width, omitted, rest } = scene;
   const heading = drawHeading({ title, subtitle: undefined, legend: legendOf(scene) }, width);
   const top = heading.bottom + 8;

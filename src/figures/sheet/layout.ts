@@ -14,8 +14,8 @@ import {
 import { describeFaultsInLog } from "./words.ts";
 
 const margin = 16;
-/** A box that can be tapped has to be higher than its marks need. */
-export const boxHeights = { read: 35, tapped: 46 } as const;
+/** A box that can be tapped has to be higher than its marks need. A log of five nodes fits a slide only with lower ones. */
+export const boxHeights = { low: 28, read: 35, tapped: 46 } as const;
 export const footHeight = 48;
 const [minPitch, maxPitch, rowGap] = [44, 190, 9] as const;
 /** Enough for a word such as "pay 150". */

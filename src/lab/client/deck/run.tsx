@@ -203,7 +203,12 @@ function Attack({ attack: playback, method, clicker }: Strike & Pick<Props, "cli
   const handled = listing.steps[step - 1] ?? { ran: [] };
   return (
     <div class="halves">
-      {votes ? <FittedSheet {...votes} /> : <Picture {...run} step={step} stageFrom={null} />}
+      {/* The sheets of a log have to shrink to fit, which `Picture` does. */}
+      {votes && !votes.sheet.slots ? (
+        <FittedSheet {...votes} />
+      ) : (
+        <Picture {...run} step={step} stageFrom={null} />
+      )}
       <Fit max={15}>
         <Told {...run} step={step} />
         {step === length && <p class="ending harmful">{playback.title}</p>}

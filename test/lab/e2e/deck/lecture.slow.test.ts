@@ -99,12 +99,12 @@ describeDecks("a lecture", ({ open, workFolder }) => {
     await shows(page, "✕ Always, unless it has voted in a newer attempt.");
   });
 
-  test("flips a switch with the same key", async () => {
-    const page = await open("/lessons/05-multi-paxos?present#cell:session-table");
+  test("moves a menu to its next choice with the same key", async () => {
+    const page = await open("/lessons/05-multi-paxos?present#cell:hidden-rows");
 
     await press(page, "PageDown");
 
-    await shows(page, /^conflict$/);
+    await shows(page, /^gap$/);
   });
 
   test("has its notes in a second window, whose keys turn the slides too", async () => {

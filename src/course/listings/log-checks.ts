@@ -21,6 +21,7 @@ import {
   lateEntries,
   lateReplies,
   longLog,
+  repeatedProposal,
   replacedVote,
   retryElsewhere,
   sameRound,
@@ -222,6 +223,10 @@ const rivals = (habits: LogHabits, leaders: readonly NodeId[]): readonly Request
 export function multiPaxosChecks(Listed: ProcessClass): Checks {
   const habits = new LogHabits(Listed, (amount) => `pay ${amount}`);
   const inFlight = [pays(habits, bandra, 60), pays(habits, bandra, 150)];
+  const partitioned = (Class: ProcessClass): Stage<V> => ({
+    name: "five nodes, two payments in flight, and a takeover in which only Andheri gets both leaders' requests",
+    model: acrossPartition(underBandra(habits, Class, 5, [...inFlight, leads(dadar)])),
+  });
   const stages = (Class: ProcessClass): readonly Stage<V>[] => [
     {
       name: "three nodes, and two leaders with a payment each",
@@ -231,10 +236,8 @@ export function multiPaxosChecks(Listed: ProcessClass): Checks {
       name: "three nodes, two payments in flight, and a takeover",
       model: underBandra(habits, Class, 3, [...inFlight, leads(kurla)]),
     },
-    {
-      name: "five nodes, two payments in flight, and a takeover in which only Andheri gets both leaders' requests",
-      model: acrossPartition(underBandra(habits, Class, 5, [...inFlight, leads(dadar)])),
-    },
+    // With a larger quorum, neither side of the partition could choose anything.
+    ...(habits.isChosenBy(5, [bandra, kurla, andheri]) ? [partitioned(Class)] : []),
     {
       name: "three nodes, five ballots and seven payments",
       model: withSteps(habits, modelOf(habits, Class, 3, rivals(habits, [0, 1, 0, 2, 1]))),
@@ -251,10 +254,10 @@ export function multiPaxosChecks(Listed: ProcessClass): Checks {
 
 /** Each is sent twice. They include zeros, an overdraft, and numbers that sort differently as strings. */
 const oddPayments = [
-  { client: 0, sequence: 0, amount: 1_000 },
-  { client: 0, sequence: 1, amount: 0 },
+  { client: 0, sequence: 0, amount: 20 },
+  { client: 0, sequence: 1, amount: 1_000 },
   { client: 10, sequence: 9, amount: 30 },
-  { client: 10, sequence: 10, amount: 470 },
+  { client: 10, sequence: 10, amount: 0 },
 ];
 
 export function ledgerChecks(Listed: ProcessClass): Checks {
@@ -303,6 +306,6 @@ export function ledgerChecks(Listed: ProcessClass): Checks {
   ];
   return checksWith(habits, stages, leftAlone, {
     properties: [sessionsWork],
-    scenarios: [replacedVote, retryElsewhere],
+    scenarios: [replacedVote, repeatedProposal, retryElsewhere],
   });
 }

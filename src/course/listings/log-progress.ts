@@ -17,6 +17,7 @@ export interface Ending {
     live: readonly NodeId[],
     payments: readonly unknown[],
     random: Random,
+    canLoseOne: boolean,
   ) => string;
   /** What a pass has shown. */
   readonly outcome: string;
@@ -35,7 +36,7 @@ export function stuckLog(
     const [run, random] = [new LogCluster(habits.Class, 3), createRandom(seed, "progress")];
     begin(run, Math.floor(seed / 4), habits, ending.hasCrashes, random);
     const live = canLoseOne && seed % 2 === 1 ? random.pick(pairs) : nodes(3);
-    const done = ending.play(run, live, payments, random);
+    const done = ending.play(run, live, payments, random, canLoseOne);
     const node = live.find((one) => payments.some((value) => !run.hasApplied(one, value)));
     if (node === undefined) continue;
     const names = wardNames(3);
@@ -85,7 +86,7 @@ export const underNewLeader: Ending = {
   hasCrashes: false,
   outcome:
     "under a new leader, overlapping commands are applied, and a follower that has missed an accept catches up",
-  play(run, live, payments, random) {
+  play(run, live, payments, random, canLoseOne) {
     const [leader, follower] = random.shuffle(live) as [NodeId, NodeId];
     for (let tries = 0, since = Infinity; tries < 10; tries++) {
       if (run.sentOf("promise", since).length >= live.length) break;
@@ -94,7 +95,8 @@ export const underNewLeader: Ending = {
     }
     const since = run.sent.length;
     for (const value of payments) run.request(leader, command(value));
-    const missed = live.length === 3 && run.sentOf("accept", since).find(({ to }) => to === follower);
+    const missed =
+      canLoseOne && live.length === 3 && run.sentOf("accept", since).find(({ to }) => to === follower);
     deliverShuffled(run, (envelope) => envelope !== missed && live.includes(envelope.to), random);
     const names = wardNames(3);
     return `${names[leader]} takes over and gets three commands${missed ? `, of which ${names[follower]} misses one accept` : ""}`;
@@ -105,10 +107,11 @@ export const underNewLeader: Ending = {
 export const leftAlone: Ending = {
   hasCrashes: true,
   outcome:
-    "the timers alone bring a leader, which gets new commands applied although their first messages are lost",
+    "the timers alone bring a leader and get new commands applied, although the first attempts at both are lost",
   play(run, live, payments, random) {
     const settle = (): void => deliverShuffled(run, ({ to }) => live.includes(to), random);
-    for (let round = 0, isFirst = true; round < 30; round++) {
+    const candidates = new Set<NodeId>();
+    for (let round = 0, isFirst = true; round < 36; round++) {
       const open = payments.filter((value) => !live.every((node) => run.hasApplied(node, value)));
       if (open.length === 0) break;
       const since = run.sent.length;
@@ -121,8 +124,11 @@ export const leftAlone: Ending = {
       }
       settle();
       run.awaitTimer(live);
+      const [prepare] = run.sentOf("prepare", since);
+      if (prepare !== undefined && !candidates.has(prepare.from)) run.lose();
+      if (prepare !== undefined) candidates.add(prepare.from);
       settle();
     }
-    return "the timers run undisturbed, and three clients keep retrying";
+    return "the timers run, three clients keep retrying, and only the first prepares and accepts are lost";
   },
 };

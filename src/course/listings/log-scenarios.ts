@@ -1,6 +1,6 @@
 /** Runs of Multi-Paxos that the searches are too small to reach, and that random runs seldom hit. */
 import { nodes, type NodeId } from "../../protocols/core/index.ts";
-import { command, LogCluster, type LogHabits } from "./log-runs.ts";
+import { command, LogCluster, timeout, type LogHabits } from "./log-runs.ts";
 
 const [bandra, kurla, andheri, dadar, colaba] = [0, 1, 2, 3, 4];
 
@@ -119,6 +119,21 @@ export const replacedVote: Scenario = {
     run.commit(kurla, pay(90), [kurla, bandra]);
     run.restart(bandra);
     run.takeOver(andheri, [andheri, bandra]);
+    return [run];
+  },
+};
+
+export const repeatedProposal: Scenario = {
+  name: "a new leader whose timer fires while it still holds a vote that has lost",
+  outcome: "it repeats only its own proposal",
+  runs({ Class, pay }) {
+    const run = new LogCluster(Class, 3);
+    run.takeOver(bandra, [bandra, andheri]);
+    run.commit(bandra, pay(60), [bandra]);
+    run.takeOver(kurla, [kurla, andheri, bandra]);
+    run.commit(kurla, pay(90), [kurla, andheri]);
+    run.takeOver(bandra, [bandra, andheri]);
+    run.request(bandra, timeout);
     return [run];
   },
 };

@@ -26,12 +26,14 @@ export const verifyInStages: typeof original = async (all) => {
 /** A harness has a fixed seed and runs all its stages, so other options need the stages alone. */
 const checking = (harness: listings.Harness): Pick<listings.Harness, "check"> => ({
   async check(Class) {
-    const { stages, quorums, steps } = harness.subject.checksOf(Class);
-    // The trials do not depend on the seed either.
-    const isTried =
-      options.only === "exhaustive" && [quorums, ...steps].some((trial) => typeof trial() !== "string");
-    if (!isTried && (options.only !== undefined || (options.seed ?? 1) !== 1))
-      return verifyInStages(stages(keepingOrder(Class)));
+    // Only the harness itself survives a step that never returns, so nothing else runs a mutant by default.
+    if (options.only !== undefined || (options.seed ?? 1) !== 1) {
+      const { stages, quorums, steps } = harness.subject.checksOf(Class);
+      // The trials do not depend on the seed either.
+      const isTried =
+        options.only === "exhaustive" && [quorums, ...steps].some((trial) => typeof trial() !== "string");
+      if (!isTried) return verifyInStages(stages(keepingOrder(Class)));
+    }
     const result = await harness.check(Class);
     finding = { verdict: result.verdict, detail: headline(result.results.at(-1)!) };
     return result;

@@ -54,6 +54,37 @@ export const listing: Listing = {
       "voters.size < this.quorum) continue",
     ],
   },
-  harmless: {},
+  harmless: {
+    "The initial numbers stay below every real ballot, or are replaced before they are read.": [
+      "MultiPaxos: 0 → 1",
+      "MultiPaxos: 0 → (-1)",
+      "MultiPaxos: 0 → 1 #2",
+      "MultiPaxos: 0 → (-1) #2",
+      "MultiPaxos: 0 → 1 #3",
+      "MultiPaxos: 0 → (-1) #3",
+      "MultiPaxos: 0 → 1 #4",
+      "MultiPaxos: 0 → (-1) #4",
+      "MultiPaxos: 0 → 1 #5",
+      "MultiPaxos: 0 → (-1) #5",
+    ],
+    "A candidate skips a round.": ["MultiPaxos: 1 → 2 #2"],
+    "The node only sends or keeps more than it needs to.": [
+      "MultiPaxos: Object.values(this.votes).filter(({ slot }) => slot >= first) → Object.values(this.votes)",
+      "MultiPaxos: slot >= first → true",
+      "MultiPaxos: this.reports.clear(); → ;",
+      "MultiPaxos: this.log.slice(first) → this.log",
+    ],
+    "A larger quorum is safe, and tolerates fewer failures.": [
+      "MultiPaxos: this.reports.size < this.quorum → this.reports.size <= this.quorum",
+    ],
+    "Only the placeholder for a gap, or an empty command, changes.": [
+      'MultiPaxos: highestFirst.find(({ slot }) => slot === this.nextSlot)?.value ?? "no-op" → ((highestFirst.find(({ slot }) => slot === this.nextSlot)?.value) || ("no-op"))',
+      'MultiPaxos: "no-op" → ""',
+    ],
+    "The first open proposal is always at the commit index.": [
+      "MultiPaxos: open !== this.commitIndex || voters.size < this.quorum → voters.size < this.quorum",
+      "MultiPaxos: open !== this.commitIndex → false",
+    ],
+  },
   surviving: {},
 };

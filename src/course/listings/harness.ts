@@ -50,6 +50,9 @@ export interface Harness {
 /** As in the stages, a step that takes longer than this never ends. */
 const stepSeconds = 2;
 
+/** Each step's sheet is read from all the steps before it, so a longer run would take minutes to draw. */
+const maxDrawnSteps = 500;
+
 /** Runs the learner's code outside a search. */
 const watched = async <T>(work: () => T): Promise<T> =>
   withWatchdog(stepSeconds, async (watch) => watch(() => muted(work), 10));
@@ -158,7 +161,7 @@ async function check(
   const progress = await watched(checks.progress);
   if (typeof progress === "string")
     return stagedResult(stages, searched.results, options, { findings: [...findings, progress] });
-  const playback = drawn(progress, progress.name);
+  const playback = progress.script.length > maxDrawnSteps ? undefined : drawn(progress, progress.name);
   const title = `No violation found in ${Class.name}, but it can get stuck.${playback ? "" : ` ${progress.name}`}`;
   return stagedResult(stages, searched.results, options, { findings, doubt: { title, playback } });
 }

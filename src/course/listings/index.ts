@@ -32,7 +32,7 @@ export const multiPaxosHarness: Harness = /* @__PURE__ */ harnessFor({
 /** Checks and attacks the listing of lesson 05b. */
 export const ledgerHarness: Harness = /* @__PURE__ */ harnessFor({
   checksOf: ledgerChecks,
-  notChecked: "needless elections, and which payments the replicas refuse.",
+  notChecked: "needless elections, and how the balance is kept.",
   recorded: recorded["Ledger"]!,
 });
 

@@ -261,7 +261,10 @@ const oddPayments = [
 ];
 
 export function ledgerChecks(Listed: ProcessClass): Checks {
-  const habits = new LogHabits(Listed, (amount) => ({ client: amount, sequence: 0, amount }));
+  const habits = new LogHabits(Listed, (amount) => ({ client: amount, sequence: 0, amount }), [
+    "answer",
+    "balance",
+  ]);
   const retried = (payments: readonly object[]): readonly Request[] =>
     [...payments, ...payments].map((value) => ({ node: bandra, request: command(value) }));
   const alone = (Class: ProcessClass, payments: readonly object[]): Model<V> => ({

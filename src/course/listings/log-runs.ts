@@ -93,8 +93,11 @@ export class LogHabits {
   readonly isAbove: (a: Ballot, b: Ballot) => boolean;
   readonly #quorums = new Map<string, boolean>();
 
-  /** @throws RangeError if a decision is not a slot with its value. */
-  constructor(Class: ProcessClass, pay: Payment) {
+  /**
+   * @param results the further fields that the checks read in a decision.
+   * @throws RangeError if a decision is not a slot with its value.
+   */
+  constructor(Class: ProcessClass, pay: Payment, results: readonly string[] = []) {
     [this.Class, this.pay] = [Class, pay];
     this.isAbove = orderOfBallots(() => new LogCluster(Class, 3), { first: 0 });
     const run = this.#led(3);
@@ -117,6 +120,9 @@ export class LogHabits {
     };
     this.missing = [
       ...changedKinds(run, shapes).map((kind) => describeKind(kind, shapes)),
+      ...results
+        .filter((name) => run.decisions.some(({ decision }) => Object(decision)[name] === undefined))
+        .map((name) => `the field ${name} in a decision`),
       ...(this.#countsItselfSilently() ? ["the messages that a node sends to itself"] : []),
     ];
   }

@@ -1,6 +1,5 @@
 // Supported
 export {
-  andThen,
   type Answer,
   type Answered,
   type Ballot,

@@ -16,6 +16,7 @@ export {
 // Internal
 export {
   /** @internal */ and,
+  /** @internal */ andThen,
   /** @internal */ answerClients,
   /** @internal */ briefly,
   /** @internal */ compareData,

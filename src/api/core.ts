@@ -1,5 +1,6 @@
 // Supported
 export {
+  andThen,
   type Answer,
   type Answered,
   type Ballot,
@@ -68,6 +69,7 @@ export {
   type Sessions,
   type SparseArray,
   type StateMachine,
+  type StepResult,
   type StepSeen,
   type Time,
   type TimerSpan,

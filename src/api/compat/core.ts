@@ -16,7 +16,6 @@ export {
 // Internal
 export {
   /** @internal */ and,
-  /** @internal */ andThen,
   /** @internal */ answerClients,
   /** @internal */ briefly,
   /** @internal */ compareData,
@@ -45,7 +44,6 @@ export {
   /** @internal */ retryTimer,
   /** @internal */ sparseDifference,
   /** @internal */ type SparseDifference,
-  /** @internal */ type StepResult,
   /** @internal */ submitWaiting,
   /** @internal */ defaultLeaderTiming as usualLeaderTiming,
   /** @internal */ waitingCommands,

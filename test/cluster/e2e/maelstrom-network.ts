@@ -64,7 +64,10 @@ export class MaelstromNetwork {
     if (node === undefined) return this.#waiting.get(`${dest} ${String(body["in_reply_to"])}`)?.(body);
     const isBetweenNodes = this.#processes.has(src);
     if (isBetweenNodes && this.cut.includes(src) !== this.cut.includes(dest)) return;
-    // Messages overtake each other.
-    setTimeout(() => node.stdin?.write(`${JSON.stringify(message)}\n`), this.#random.integer(0, 5));
+    // Messages overtake each other, and those that are in flight at the end are lost.
+    setTimeout(
+      () => node.killed || node.stdin?.write(`${JSON.stringify(message)}\n`),
+      this.#random.integer(0, 5),
+    );
   }
 }

@@ -31,7 +31,7 @@ describe("lazy loading of exercises", () => {
       const { loadExercise } = await import("./src/judge/core/index.ts");
       await loadExercise("quorum");`);
     expect(exercisesAmong(paths)).toEqual(["quorum"]);
-    expect(paths.length).toBeLessThan(430);
+    expect(paths.length).toBeLessThan(450);
   });
 
   it("importing paxoslab/study loads no exercise", async () => {

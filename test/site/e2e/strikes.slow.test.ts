@@ -18,6 +18,10 @@ describeInBrowser("a listing on the static site", { timeout: 120_000 }, () => {
   const strikes = () => lesson.cell("listing-strikes");
   const button = (name: string) => strikes().getByRole("button", { name });
   const letter = (name: string) => lesson.cell("listing").getByTitle(`Strike line ${name}`);
+  const nextFrames = async () =>
+    lesson.page.evaluate(async () => {
+      for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+    });
   /** An editor draws only the lines that are near the window. */
   const scrollToListing = async () =>
     lesson.cell("listing").evaluate((cell) => cell.scrollIntoView({ block: "center" }));
@@ -76,11 +80,16 @@ describeInBrowser("a listing on the static site", { timeout: 120_000 }, () => {
     const size = lesson.page.viewportSize()!;
     onTestFinished(async () => lesson.page.setViewportSize(size));
     await lesson.page.setViewportSize({ width: 375, height: 667 });
-    await scrollToListing();
-    await letter("G").click();
     const sentence = strikes().getByText("Line G would have changed this step.");
-    for (const part of [sentence, strikes().locator(".turn del"), button("Continue")])
-      await expect.poll(async () => isInView(part)).toBe(true);
+    // The cells above go on changing their heights for a while after the resize, which moves the result of an early tap.
+    await expect
+      .poll(async () => {
+        await button("Strike line G: if (highest) return highest.value;").click();
+        await sentence.waitFor();
+        await nextFrames();
+        return Promise.all([sentence, strikes().locator(".turn del"), button("Continue")].map(isInView));
+      })
+      .toEqual([true, true, true]);
     await button("Continue").click();
     for (const part of [strikes().locator(".ending"), strikes().locator(".turn del")])
       await expect.poll(async () => isInView(part)).toBe(true);
@@ -88,7 +97,15 @@ describeInBrowser("a listing on the static site", { timeout: 120_000 }, () => {
 
   test("lets the learner select a letter, or put the cursor on it, without striking its line", async () => {
     await button("Strike line A").click();
-    await scrollToListing();
+    await strikes().getByText("Line A would have changed this step.").waitFor();
+    // The strike and the resize before it may still scroll the page away from the listing.
+    await expect
+      .poll(async () => {
+        await scrollToListing();
+        await nextFrames();
+        return letter("C").count();
+      })
+      .toBe(1);
     await letter("C").click({ modifiers: ["Alt"] });
     const { x, y, width, height } = (await letter("C").boundingBox())!;
     await lesson.page.mouse.move(x + width - 1, y + height / 2);

@@ -35,7 +35,17 @@ export const parts: Readonly<Record<string, Part>> = {
   },
   course: {
     uses: ["tools"],
-    folders: ["scenarios", "systems", "evening", "listings", "games", "levels", "repair", "induction", "trial"],
+    folders: [
+      "scenarios",
+      "systems",
+      "evening",
+      "listings",
+      "games",
+      "levels",
+      "repair",
+      "induction",
+      "trial",
+    ],
     pure: true,
   },
   experiments: {

@@ -1,10 +1,15 @@
 /** A game is a level with several rounds, in which one tap on the vote sheet stands for several deliveries. */
-import type { Sheet } from "../../figures/sheet/index.ts";
+import { withBox, withColumn, type Sheet } from "../../figures/sheet/index.ts";
 
 export interface Game {
   readonly rounds: readonly Round[];
   /** The values that can appear on the sheet. */
   readonly values: readonly string[];
+  /** If earlier releases had another puzzle under this number, their saved moves continue in this version of the first round. */
+  readonly former?: {
+    readonly round: Round;
+    readonly tapsOf: (actions: readonly unknown[]) => readonly string[];
+  };
 }
 
 export interface Round {
@@ -66,7 +71,16 @@ export function positionsAlong(start: Position, taps: readonly string[]): readon
   return positions;
 }
 
-export interface Reached {
+/** A position's sheet, with a ring around this tap if there is one. */
+export function sheetWithHint({ sheet }: Position, tap: Tap | undefined): Sheet {
+  if (tap === undefined) return sheet();
+  const change = { ring: { text: "tap this" } };
+  return tap.row === null
+    ? withColumn(sheet(), tap.column, change)
+    : withBox(sheet(), tap.row, tap.column, change);
+}
+
+interface Reached {
   readonly position: Position;
   readonly taps: readonly Tap[];
 }

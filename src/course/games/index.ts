@@ -2,9 +2,13 @@
 export {
   isComplete,
   positionsAlong,
+  sheetWithHint,
   solutionFrom,
+  type Ending,
   type Game,
   type Position,
   type Round,
   type Tap,
 } from "./game.ts";
+export { pbftSheet } from "./liar/figures.ts";
+export { movesOf, progressIn } from "./saved.ts";

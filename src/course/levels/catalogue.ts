@@ -1,15 +1,25 @@
+import type { Game } from "../games/index.ts";
 import type { Puzzle } from "./puzzle.ts";
 
-export interface Level {
+export interface Listed {
   /** Results are stored under this number, so it must not change. */
   readonly number: number;
   readonly title: string;
   /** The slug of the lesson that contains it, if any. */
   readonly lesson: string | null;
+}
+
+/** A level on the board, where each tap delivers one message. */
+export interface Level extends Listed {
   /** The number of moves in a good solution. */
   readonly par: number;
   /** Loads only the protocol that the level needs. */
   readonly load: () => Promise<Puzzle>;
+}
+
+/** A level that is played in rounds. */
+export interface GameLevel extends Listed {
+  readonly load: () => Promise<Game>;
 }
 
 const voting = async () => import("./voting.ts");
@@ -17,7 +27,7 @@ const paxos = async () => import("./paxos.ts");
 const multiPaxos = async () => import("./multi-paxos.ts");
 const raft = async () => import("./raft.ts");
 const fastPaxos = async () => import("./fast-paxos.ts");
-const pbft = async () => import("./pbft.ts");
+const liar = async () => import("../games/liar/rounds.ts");
 
 const entry = <Name extends string>(
   number: number,
@@ -41,14 +51,33 @@ export const levels: readonly Level[] = [
   entry(10, "Raft: the longer log", "10-relatives", 5, raft, "longerLog"),
   entry(11, "Raft: figure 8", "10-relatives", 6, raft, "figure8"),
   entry(12, "Fast Paxos: the collision", "08-fast-paxos", 7, fastPaxos, "anyReportedValue"),
-  entry(13, "PBFT: small quorums", "09-byzantine", 4, pbft, "smallQuorums"),
 ];
 
-/** @throws RangeError if there is no such level. */
+export const gameLevels: readonly GameLevel[] = [
+  {
+    number: 13,
+    title: "PBFT: the lying primary",
+    lesson: "09-byzantine",
+    load: async () => (await liar()).equivocation(),
+  },
+  {
+    number: 14,
+    title: "PBFT: the next primary",
+    lesson: "09-byzantine",
+    load: async () => (await liar()).hiddenCertificate(),
+  },
+];
+
+export const allLevels: readonly (Level | GameLevel)[] = [...levels, ...gameLevels];
+
+export const gameLevelNumbered = (number: number): GameLevel | undefined =>
+  gameLevels.find((level) => level.number === number);
+
+/** @throws RangeError if there is no such level on the board. */
 export function levelNumbered(number: number): Level {
   const found = levels.find((level) => level.number === number);
   if (found) return found;
   throw new RangeError(
-    `Unknown level ${JSON.stringify(number)}; expected a number from 1 to ${levels.length}.`,
+    `Unknown level ${JSON.stringify(number)}; expected a number from 1 to ${allLevels.length}.`,
   );
 }

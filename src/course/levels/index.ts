@@ -1,4 +1,12 @@
 /** The levels, in which the learner is the network and breaks a faulty protocol. */
-export { levels, levelNumbered, type Level } from "./catalogue.ts";
+export {
+  allLevels,
+  gameLevelNumbered,
+  levels,
+  levelNumbered,
+  type GameLevel,
+  type Level,
+  type Listed,
+} from "./catalogue.ts";
 export { level } from "./still.ts";
 export type { Puzzle } from "./puzzle.ts";

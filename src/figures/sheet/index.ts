@@ -9,7 +9,9 @@ export { readLog, type LogPlace, type LogView } from "./log.ts";
 export { sheetStyle } from "./marks.ts";
 export { observersSheet } from "./observer.ts";
 export { isAt, type PbftRun } from "./pbft/events.ts";
+export { pbftFigure, type TitledSheet } from "./pbft/figure.ts";
 export { readPbft } from "./pbft/read.ts";
+export type { PbftOffer, PbftSheet } from "./pbft/sheet.ts";
 export { proposersSheet } from "./proposer.ts";
 export {
   distinct,

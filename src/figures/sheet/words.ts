@@ -1,8 +1,8 @@
 /** The words on a sheet, and the sheet in sentences for readers who cannot see it. */
 import { groupedBy } from "../../protocols/core/index.ts";
 import { capitalise, formatCount, formatList } from "../../text/index.ts";
-import { isPbft } from "./pbft/sheet.ts";
-import { describePbft } from "./pbft/words.ts";
+import { isPbft, type PbftBox, type PbftColumn } from "./pbft/sheet.ts";
+import { describeExecutions, describePbft, describePbftBox, describePbftHead } from "./pbft/words.ts";
 import {
   columnsIn,
   faultOf,
@@ -263,7 +263,7 @@ const inSlot = ({ slot }: Column, words: string): string =>
   slot === undefined ? words : `Slot ${slot}: ${words}`;
 
 export const describeHead = (column: Column, sheet: Sheet): string =>
-  inSlot(column, headInWords(column, sheet));
+  isPbft(sheet) ? describePbftHead(column) : inSlot(column, headInWords(column, sheet));
 
 function headInWords(column: Column, sheet: Sheet): string {
   const { proposed, status } = column;
@@ -280,6 +280,7 @@ function headInWords(column: Column, sheet: Sheet): string {
 }
 
 export function describeFoot(column: Column, sheet: Sheet): string {
+  if (isPbft(sheet)) return describeExecutions(column as PbftColumn, sheet);
   const slot = sheet.slots?.find(({ number }) => number === column.slot);
   if (slot !== undefined) return describeVerdict(slot, sheet);
   const { main, detail } = footOf(column, sheet);
@@ -289,6 +290,7 @@ export function describeFoot(column: Column, sheet: Sheet): string {
 
 /** @param box one of the sheet's own. */
 export function describeBox(box: Box, sheet: Sheet): string {
+  if (isPbft(sheet)) return describePbftBox(box as PbftBox, sheet);
   const column = sheet.columns.find(({ boxes }) => boxes.includes(box))!;
   return inSlot(column, boxInWords(column.boxes.indexOf(box), column, sheet));
 }

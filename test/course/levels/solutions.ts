@@ -93,12 +93,6 @@ export const solutions: Record<number, WrittenMove[]> = {
     [mayor, "Time out"],
     [mayor, "round 2", B, K, A],
   ],
-  13: [
-    [B, "of “drains”", K],
-    [B, "(“drains”)", K],
-    [B, "of “pumps”", A],
-    [B, "(“pumps”)", A],
-  ],
 };
 
 /** The names of the buttons that make a move, in order. */

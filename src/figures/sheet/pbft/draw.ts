@@ -12,6 +12,7 @@ import {
   rect,
   stamp,
   token,
+  wordPill,
   wordToken,
   written,
   type Frame,
@@ -55,7 +56,9 @@ export function drawPbft(scene: PbftScene): string {
     drawMargins(scene),
     drawViews(scene),
     ...[drawFoot, drawHead].map(eachColumn),
-    ...[drawCell, drawCertificate, drawVotes, drawBrokenRule, drawViewChange].map(eachBox),
+    ...[drawCell, drawCertificate, drawVotes, drawOffer, drawBrokenRule].map(eachBox),
+    drawRings(scene),
+    eachBox(drawViewChange),
   ].join("");
 }
 
@@ -69,10 +72,11 @@ function drawMargins(scene: PbftScene): string {
     width: x(shown.at(-1)!) + boxWidth + 9 - inset,
     height: boxHeight + listenersHeight + 8,
   });
+  const who = sheet.isPlayed ? "(you)" : "(liar)";
   return [
     ...sheet.rows.map(({ isLiar }, row) =>
       isLiar
-        ? rect("liar", band(row), 6) + written("", { x: inset, y: y(row) + boxHeight / 2 + 20 }, 12, "(liar)")
+        ? rect("liar", band(row), 6) + written("", { x: inset, y: y(row) + boxHeight / 2 + 20 }, 12, who)
         : "",
     ),
     drawNames(scene),
@@ -173,6 +177,41 @@ function drawVotes(box: PbftBox, frame: Frame, { column: { proposed }, scene }: 
         listeners.length > 1 && listeners.length === scene.sheet.rows.filter(({ isLiar }) => !isLiar).length;
       const words = isToAll ? "to all" : namesWithin(frame.width / 2 - 2, "to", listeners, scene.sheet);
       return mark + centred("", { x, y: frame.y + frame.height - 11 }, 11, words);
+    })
+    .join("");
+}
+
+function drawOffer(
+  { offer, prepare }: PbftBox,
+  frame: Frame,
+  { column: { proposed }, scene }: Place,
+): string {
+  if (offer === undefined) return "";
+  const { step, refusedBy } = offer;
+  const x = prepare.isSent ? middleOfHalf(frame, 1) : frame.x + frame.width / 2;
+  const at = { x, y: frame.y + frame.height / 2 };
+  if (refusedBy !== undefined)
+    return ["refused", `by line ${refusedBy}`]
+      .map((words, nth) => centred("wrong halo", { x, y: at.y - 7 + 14 * nth }, 12, words))
+      .join("");
+  if (step === "prePrepare") return token("sent", proposed[0]!, hueIn(scene, proposed[0]!), at, 90);
+  return step === "timeout"
+    ? wordPill("sent", "time out", at, 90)
+    : wordPill("sent", "commit", at, Math.min(90, frame.width / 2 - 3));
+}
+
+/** Boxes whose rings have the same words share one ring. */
+function drawRings({ sheet, shown, frameOf, width }: PbftScene): string {
+  const boxes = shown.flatMap((column) =>
+    sheet.columns[column]!.boxes.flatMap(({ ring }, row) =>
+      ring ? { ...frameOf(row, column), ...ring } : [],
+    ),
+  );
+  return [...groupedBy(boxes, ({ text }) => text)]
+    .map(([text, frames]) => {
+      const [{ x, y }, last] = [frames[0]!, frames.at(-1)!];
+      const frame = { x, y, width: last.x + last.width - x, height: last.y + last.height + 2 - y };
+      return outlined("ring", frame, text, width);
     })
     .join("");
 }

@@ -61,6 +61,8 @@ function executedIn(decision: unknown, node: NodeId, heard: readonly Heard[]): P
 export interface PbftPlace {
   readonly view: number;
   readonly value: string | null;
+  /** A game shows the value before anybody has sent it. */
+  readonly isOffered?: true;
 }
 
 export const isAt = (place: PbftPlace, { view, value }: PbftPlace): boolean =>

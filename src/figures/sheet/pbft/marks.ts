@@ -42,8 +42,13 @@ export function pbftLegend(columns: readonly PbftColumn[], isLive: boolean): rea
   const has = (fate: Fate): boolean => boxes.some(({ certificate }) => certificate === fate);
   const line = (fate: Fate): string => certificateLine(fate, null, { x: 6, y: 0 }, 34);
   const entries: readonly (readonly [boolean, string, string])[] = [
-    [true, dot("reported hollow"), "prepare"],
-    [boxes.some(({ commit }) => commit.isSent), dot("shape"), "commit"],
+    [
+      boxes.some(({ offer }) => offer),
+      group("sent plain", [rect("lozenge", around(middle, 26, 14), 7)]),
+      "tap",
+    ],
+    [true, dot("reported hollow"), "prepare: a vote"],
+    [boxes.some(({ commit }) => commit.isSent), dot("shape"), "commit: has seen a quorum"],
     [boxes.some(({ commit }) => commit.isClosed), hatching(around(middle, 32, 20)), "may not vote here"],
     [
       boxes.some(({ promise }) => promise && (isLive || promise.isCounted)),

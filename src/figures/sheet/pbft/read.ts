@@ -32,7 +32,7 @@ export function readPbft(
   const places = reserved ?? begun;
   const columns = places.map((place): PbftColumn => {
     const { view, value } = place;
-    const hasBegun = value !== null && begun.some((other) => isAt(place, other));
+    const hasBegun = value !== null && (place.isOffered ?? begun.some((other) => isAt(place, other)));
     const proposed = hasBegun ? [valueInWords(value)] : [];
     const boxes = names.map((_, replica) =>
       boxOf({ ...history, replica, place, quorum, liars }, proposed, places),

@@ -7,6 +7,8 @@ import type { Box, Column, Sheet } from "../sheet.ts";
 export interface PbftSheet extends Sheet {
   readonly quorum: number;
   readonly columns: readonly PbftColumn[];
+  /** The reader is the liar. */
+  readonly isPlayed?: true;
 }
 
 export interface PbftColumn extends Column {
@@ -24,6 +26,14 @@ export interface PbftBox extends Box, Readonly<Record<Phase, HalfBox>> {
   readonly certificate?: "reported" | "adopted" | "not adopted";
   /** The rules that a correct replica has broken here. A liar has no rules. */
   readonly brokenRules: readonly BrokenPbftRule[];
+  readonly offer?: PbftOffer;
+}
+
+/** In a game, the step that a tap on the box asks of its replica. */
+export interface PbftOffer {
+  readonly step: "timeout" | "prePrepare" | "prepares";
+  /** The letter of the line that has just refused it. */
+  readonly refusedBy?: string;
 }
 
 export interface HalfBox {

@@ -2,7 +2,7 @@
 import { groupedBy } from "../../../protocols/core/index.ts";
 import { capitalise, formatCount, formatList } from "../../../text/index.ts";
 import { textWidth } from "../../space-time/svg.ts";
-import { distinct, type Sheet } from "../sheet.ts";
+import { distinct, type Column, type Sheet } from "../sheet.ts";
 import {
   phases,
   rowsWhere,
@@ -75,25 +75,32 @@ export function describePbft(sheet: PbftSheet): readonly string[] {
 }
 
 function describeColumn(column: PbftColumn, sheet: PbftSheet): string {
-  const { label, owner, proposed, boxes } = column;
-  const groups = groupedBy([...boxes.keys()], (row) => boxInWords(boxes[row]!, sheet));
+  const { boxes } = column;
+  const groups = groupedBy([...boxes.keys()], (row) => describePbftBox(boxes[row]!, sheet));
   const contents = [...groups].map(([words, rows]) => `${formatList(namesOf(rows, sheet))}: ${words}`);
+  return `${describePbftHead(column)}. ${contents.join("; ")}. ${describeExecutions(column, sheet)}`.trim();
+}
+
+export const describePbftHead = ({ label, owner, proposed }: Column): string =>
+  `${capitalise(label)} of ${owner}, ${proposed.length === 0 ? "no proposal" : `for ${proposed[0]}`}`;
+
+export function describeExecutions(column: PbftColumn, sheet: PbftSheet): string {
   const executors = namesOf(
     rowsWhere(column, ({ hasExecuted }) => hasExecuted),
     sheet,
   );
-  const head = `${capitalise(label)} of ${owner}, ${proposed.length === 0 ? "no proposal" : `for ${proposed[0]}`}`;
-  return `${head}. ${contents.join("; ")}.${executors.length === 0 ? "" : ` Executed by ${formatList(executors)}.`}`;
+  return executors.length === 0 ? "" : `Executed by ${formatList(executors)}.`;
 }
 
-function boxInWords(box: PbftBox, sheet: PbftSheet): string {
+export function describePbftBox(box: PbftBox, sheet: PbftSheet): string {
   const halves = phases.flatMap((phase) => {
     const { isSent, isClosed, listeners } = box[phase];
     if (!isSent) return isClosed ? `may not ${phase}` : [];
     return listeners === undefined ? phase : `${phase} to ${formatList(namesOf(listeners, sheet))}`;
   });
   const isUnused = box.state === "closed" && phases.every((phase) => !box[phase].isSent);
-  return [...viewChangeInWords(box, sheet), ...(isUnused ? ["closed"] : halves)].join(", ") || "empty";
+  const words = [...viewChangeInWords(box, sheet), ...(isUnused ? ["closed"] : halves)].join(", ") || "empty";
+  return box.ring === undefined ? words : `${words} (${box.ring.text})`;
 }
 
 function viewChangeInWords({ promise, certificate }: PbftBox, { columns }: PbftSheet): readonly string[] {

@@ -111,7 +111,7 @@ interface RulesProps extends Pick<BoardProps, "header" | "briefing"> {
   readonly onPlay: () => void;
 }
 
-const Rules = ({ header, briefing, isBriefing, onToggle, onPlay }: RulesProps) => (
+export const Rules = ({ header, briefing, isBriefing, onToggle, onPlay }: RulesProps) => (
   <>
     <header>
       <div>{header}</div>
@@ -140,7 +140,7 @@ const ReplySwitch = ({ withReplies, setWithReplies }: ReturnType<typeof useGame>
 );
 
 /** Scrolls down just far enough for the whole game to be in view. */
-const scrollToControls = (board: HTMLElement): void =>
+export const scrollToControls = (board: HTMLElement): void =>
   scrollBy(
     0,
     Math.max(0, Math.ceil(board.querySelector(".bar button")!.getBoundingClientRect().bottom) - innerHeight),

@@ -1,5 +1,7 @@
+import type { RefObject } from "preact";
 import { useMemo, useRef } from "preact/hooks";
 import { boardSheet, disksIn, layOutBoard, type SheetSetting } from "../../../tools/board/index.ts";
+import { describeItem } from "../../../figures/stage/index.ts";
 import { Stage } from "../stage/stage.tsx";
 import { useWidth } from "../ui/use-width.ts";
 import { History } from "./panels.tsx";
@@ -33,12 +35,17 @@ interface FloorProps extends ReturnType<typeof useGame>, Pick<BoardProps, "colum
   readonly isOver: boolean;
 }
 
+/** Null until the floor has been measured. */
+export function useRoom(floor: RefObject<HTMLElement | null>): Room | null {
+  const width = useWidth(floor);
+  // A phone's height changes as its browser's bars come and go, which must not move the targets.
+  return useMemo(() => (width === 0 ? null : roomIn(floor.current!, width)), [width]);
+}
+
 /** The vote sheet, the stage or the history, in the same space. */
 export function Floor(props: FloorProps) {
   const host = useRef<HTMLDivElement>(null);
-  const width = useWidth(host);
-  // A phone's height changes as its browser's bars come and go, which must not move the targets.
-  const room = useMemo(() => (width === 0 ? null : roomIn(host.current!, width)), [width]);
+  const room = useRoom(host);
   return (
     <div class="floor" ref={host}>
       {room &&
@@ -88,9 +95,12 @@ function OnSheet({ run, view, tapLength, sheet, step, onTap, isOver, room }: Pic
       disks === null ? room : isNarrow ? { ...room, height: 0 } : { ...room, width: room.width - width - 20 },
     [room, disks === null],
   );
+  const targets = drawn.targets.flatMap(({ item, ...place }) =>
+    item.isOffered ? { ...place, key: item.key, label: describeItem(item), onTap: () => onTap(item) } : [],
+  );
   return (
     <div class="side-by-side">
-      <SheetView {...drawn} values={view.values} room={sheetRoom} onTap={onTap} />
+      <SheetView sheet={drawn.sheet} targets={targets} values={view.values} room={sheetRoom} />
       {disks && <Stage frame={disks} layout={layout!} step={step} onTap={onTap} />}
     </div>
   );

@@ -1,13 +1,17 @@
+import { gameLevelNumbered } from "../../../course/levels/index.ts";
 import { openingLevel } from "../../../course/repair/index.ts";
 import { Button } from "../ui/controls.tsx";
 import { reloadIfReachable, useLoaded } from "../ui/loading.tsx";
 import type { LevelProps } from "./props.ts";
 import { levelReadProblem, levelSaveProblem } from "./results.ts";
 
-export const loadLevel = async (number: number) =>
-  number === openingLevel
-    ? (await import("../repair/opening.tsx")).Opening
+export async function loadLevel(number: number) {
+  if (number === openingLevel) return (await import("../repair/opening.tsx")).Opening;
+  const level = gameLevelNumbered(number);
+  return level
+    ? (await import("./game.tsx")).loadGameView(level)
     : (await import("./level.tsx")).loadLevelView(number);
+}
 
 /** A level, whose board and protocol are loaded on demand. */
 export function LazyLevel({ number, ...props }: LevelProps & { readonly number: number }) {

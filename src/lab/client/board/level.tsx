@@ -7,7 +7,7 @@ import type { LevelRepair } from "../repair/level-repair.tsx";
 import { Board } from "./board.tsx";
 import { Briefing } from "./briefing.tsx";
 import type { BoardProps, LevelProps, Moves } from "./props.ts";
-import { savedGames, saveLevel } from "./results.ts";
+import { savedGames, saveLevel, shortenedGame } from "./results.ts";
 import { Shadow } from "./shadow.tsx";
 import { useHelp } from "./use-help.ts";
 
@@ -85,7 +85,7 @@ function Game({ level, puzzle, repair, onWin, next }: GameProps & LevelProps) {
       sheet={puzzle.ballots ?? lensOf(model) !== undefined}
       onChange={change}
       briefing={<Briefing {...puzzle} ownLine={passed?.line} />}
-      advice={help.advice ?? (isShortened ? shortenedGame : undefined)}
+      advice={help.advice ?? (isShortened ? { text: shortenedGame } : undefined)}
       onViolation={success}
     >
       {!isWon && (
@@ -116,10 +116,6 @@ const Header = ({ level, moves, goal }: HeaderProps) => (
     <p class="stake">{goal}</p>
   </>
 );
-
-const shortenedGame = {
-  text: "Your saved game no longer fits this level, so it resumes after its last possible move.",
-};
 
 interface SuccessProps extends Pick<LevelProps, "next"> {
   readonly puzzle: Puzzle;

@@ -41,6 +41,9 @@ export const levelResults = computed(() => {
 /** The results with the latest moves. */
 export const savedGames = (): LevelResults => current.peek();
 
+export const shortenedGame =
+  "Your saved game no longer fits this level, so it resumes after its last possible move.";
+
 /** Why the latest results have not reached the host, or null if they have. */
 export const levelSaveProblem = signal<string | null>(null);
 

@@ -1,6 +1,5 @@
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
-import type { BoardItem, BoardSheet, SheetTarget } from "../../../tools/board/index.ts";
 import {
   boxHeights,
   describeApplied,
@@ -11,24 +10,38 @@ import {
   heightOf,
   layOutSheet,
   legendOf,
+  type Sheet,
 } from "../../../figures/sheet/index.ts";
-import { describeItem, minTarget } from "../../../figures/stage/index.ts";
-import type { ProtocolTypes } from "../../../protocols/core/index.ts";
+import { minTarget } from "../../../figures/stage/index.ts";
 import { Marks, SheetSvg } from "../player/sheet-svg.tsx";
 import { moveFocus } from "../stage/focus.ts";
 import { boxOf } from "../stage/stage.tsx";
 
-interface SheetViewProps extends BoardSheet<ProtocolTypes> {
+/** A button on a box, or on the head of a column if its row is null. */
+interface Target {
+  readonly key: string;
+  readonly label: string;
+  readonly row: number | null;
+  readonly column: number;
+  /** It lies beside the box, where a log shows what has been applied. */
+  readonly isBeside?: true;
+  /** It reaches down to the last box of its column. */
+  readonly isTall?: boolean;
+  readonly onTap: () => void;
+}
+
+interface SheetViewProps {
+  readonly sheet: Sheet;
+  readonly targets: readonly Target[];
   readonly values: readonly string[];
   readonly room: { readonly width: number; readonly height: number };
-  readonly onTap: (item: BoardItem<ProtocolTypes>) => void;
 }
 
 /** The sheet is magnified as far as each column still has room for its words. */
 const [minColumnWidth, namesWidth, maxZoom, legendHeight] = [135, 75, 1.5, 30];
 
 /** The vote sheet of a game. A screen reader gets a table, whose cells hold the buttons that lie over the drawing. */
-export function SheetView({ sheet, targets, values, room, onTap }: SheetViewProps) {
+export function SheetView({ sheet, targets, values, room }: SheetViewProps) {
   const { scene, zoom, svg } = useMemo(() => {
     const sceneIn = (width: number) => ({
       ...layOutSheet(sheet, width, true, boxHeights.tapped),
@@ -46,14 +59,27 @@ export function SheetView({ sheet, targets, values, room, onTap }: SheetViewProp
   const [width, height] = [scene.width, heightOf(scene)];
   const cell: TableProps["cell"] = (words, row, column, isBeside) => {
     const target = targets.find(
-      (one) => one.row === row && one.column === column && one.isBeside === isBeside && one.item.isOffered,
+      (one) => one.row === row && one.column === column && one.isBeside === isBeside,
     );
     const box = scene.frameOf(row, column);
-    const frame = isBeside ? { ...box, x: box.x + box.width, width: minTarget } : box;
+    const frame = isBeside
+      ? { ...box, x: box.x + box.width, width: minTarget }
+      : { ...box, height: target?.isTall ? scene.y(sheet.rows.length) - box.y : box.height };
     return (
       <>
         <span class="spoken">{words}</span>
-        {target && <Target key={target.item.key} {...target} style={boxOf(frame)} onTap={onTap} />}
+        {target && (
+          <button
+            key={target.key}
+            type="button"
+            class="item"
+            style={boxOf(frame)}
+            title={target.label}
+            onClick={target.onTap}
+          >
+            <span class="spoken">{target.label}</span>
+          </button>
+        )}
       </>
     );
   };
@@ -127,12 +153,3 @@ function Table({ sheet, cell }: TableProps) {
     </table>
   );
 }
-
-type TargetProps = SheetTarget<ProtocolTypes> &
-  Pick<SheetViewProps, "onTap"> & { readonly style: ReturnType<typeof boxOf> };
-
-const Target = ({ item, style, onTap }: TargetProps) => (
-  <button type="button" class="item" style={style} title={describeItem(item)} onClick={() => onTap(item)}>
-    <span class="spoken">{describeItem(item)}</span>
-  </button>
-);

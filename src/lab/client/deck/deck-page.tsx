@@ -1,7 +1,7 @@
 /** A lesson as slides. The page reads the lecturer's copy once, and has nothing with which to save it. */
 import { effect, useSignal } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import { levelNumbered } from "../../../course/levels/index.ts";
+import { gameLevelNumbered, levelNumbered } from "../../../course/levels/index.ts";
 import { plotlyMime } from "../../../kernel/worker/display/browser.ts";
 import type { PageHost } from "../../host/host.ts";
 import { deckOf, presentedCells } from "../../shared/deck/deck.ts";
@@ -52,7 +52,11 @@ async function openDeck(host: PageHost, name: string): Promise<DeckProps> {
       cell.kind === "code" && cell.outputs.some((output) => "data" in output && plotlyMime in output.data),
   );
   const [puzzles] = await Promise.all([
-    Promise.all(levels.map(async (level) => [level, await levelNumbered(level).load()] as const)),
+    Promise.all(
+      levels.map(
+        async (level) => [level, await (gameLevelNumbered(level) ?? levelNumbered(level)).load()] as const,
+      ),
+    ),
     hasChart && loadPlotly(),
   ]);
   const cells = presented.map(cellModel);

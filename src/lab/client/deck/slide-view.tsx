@@ -1,10 +1,12 @@
 import { useErrorBoundary } from "preact/hooks";
+import type { Game } from "../../../course/games/index.ts";
 import type { Puzzle } from "../../../course/levels/index.ts";
 import type { Slide } from "../../shared/deck/slide.ts";
 import type { CellModel, CodeCellModel } from "../model/cell.ts";
 import type { KnobRuns } from "../model/knob-runs.ts";
 import type { Clicker } from "./clicker.ts";
 import { Figure } from "./figure.tsx";
+import { GameSlide } from "./game.tsx";
 import { Heading } from "./heading.tsx";
 import { LevelSlide } from "./level.tsx";
 import { WithPlayerStyles } from "./pictures.tsx";
@@ -14,7 +16,7 @@ import { Listing, Points, Question, Text, Title } from "./words.tsx";
 /** What the slides refer to. */
 export interface Material {
   readonly cells: ReadonlyMap<string, CellModel>;
-  readonly puzzles: ReadonlyMap<number, Puzzle>;
+  readonly puzzles: ReadonlyMap<number, Puzzle | Game>;
   readonly knobRuns: KnobRuns;
 }
 
@@ -53,12 +55,18 @@ function Contents({
       return <Question {...content} {...shared} />;
     case "output":
       return <Figure cell={cell as CodeCellModel} index={content.index} {...{ title, clicker, knobRuns }} />;
-    case "level":
+    case "level": {
+      const puzzle = puzzles.get(content.level)!;
       return (
         <WithPlayerStyles>
-          <LevelSlide level={content.level} puzzle={puzzles.get(content.level)!} clicker={clicker} />
+          {"rounds" in puzzle ? (
+            <GameSlide game={puzzle} clicker={clicker} />
+          ) : (
+            <LevelSlide level={content.level} puzzle={puzzle} clicker={clicker} />
+          )}
         </WithPlayerStyles>
       );
+    }
     case "round":
       return (
         <WithPlayerStyles>

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import { levels, type Level } from "../../../course/levels/index.ts";
+import { allLevels, type Level, type Listed } from "../../../course/levels/index.ts";
 import { openingLevel, openingTitle } from "../../../course/repair/index.ts";
 import { formatCount } from "../../../text/index.ts";
 import { lessonNumber } from "../../shared/paths.ts";
@@ -7,12 +7,12 @@ import { LazyLevel } from "../board/lazy-level.tsx";
 import { levelResults } from "../board/results.ts";
 import { useListeners } from "../ui/hooks.ts";
 
-type Game = Pick<Level, "number" | "title"> & Partial<Pick<Level, "par">> & Pick<Level, "lesson">;
+type Game = Listed & Partial<Pick<Level, "par">>;
 
 /** "Beat the checker", which needs no knowledge, and then the levels. */
 export const games: readonly Game[] = [
   { number: openingLevel, title: openingTitle, lesson: "01-bmc-meeting" },
-  ...levels,
+  ...allLevels,
 ];
 
 const linkTo = (level: number): string => `#level-${level}`;
@@ -45,7 +45,9 @@ export function Levels({ first, course }: LevelsProps) {
       <LazyLevel
         key={current}
         number={current}
-        next={current === openingLevel ? course : current < levels.length ? linkTo(current + 1) : undefined}
+        next={
+          current === openingLevel ? course : current < allLevels.length ? linkTo(current + 1) : undefined
+        }
       />
       <nav aria-label="Levels">
         {games.map((level) => (

@@ -67,7 +67,6 @@ export {
   clusterTimeline,
   commonMembers,
   fastPaxosLabels,
-  pbftLabels,
   raftLogTerms,
 } from "../figures/index.ts";
 

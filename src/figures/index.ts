@@ -22,7 +22,7 @@ export type {
 } from "./figure.ts";
 export { historyTimeline, type HistoryOptions } from "./history/index.ts";
 export { type KnobRange, knob, type Knob, type KnobValue, type KnobValues } from "./knobs/index.ts";
-export { fastPaxosLabels, pbftLabels } from "./labels.ts";
+export { fastPaxosLabels } from "./labels.ts";
 export {
   logFigure,
   type LogReader,

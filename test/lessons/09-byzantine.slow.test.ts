@@ -1,45 +1,39 @@
+import { pbftSheet } from "paxoslab/levels";
 import { liarsTable, twoBlocks } from "paxoslab/scenarios";
 import type * as Core from "paxoslab/core";
 import type * as Sim from "paxoslab/sim";
 import { expect, test } from "vitest";
-import { safe } from "./support/goals.ts";
+import { hiddenCertificate } from "../../src/course/games/liar/rounds.ts";
+import { describeSheet } from "../../src/figures/sheet/index.ts";
+import { tapped } from "../course/games/play.ts";
 import { runLesson } from "./support/run-lesson.ts";
 import { editedTo } from "./support/settings.ts";
 import { expectEditsInTurn } from "./support/suggested-edits.ts";
 
 const { read, rerun, textOf, correctChoice } = await runLesson("09-byzantine", {
   "denies-run": ({ isSafe }) => !isSafe,
-  "early-run": safe,
 });
 
 test("one liar defeats the majorities of five nodes, and it takes four nodes to tolerate it", () => {
   expect(twoBlocks({ validators: 5, liars: 1 })).not.toBeNull();
-  expect(correctChoice("ask-five-nodes")).toBe("No, because two quorums may have only the liar in common.");
   const fewest = liarsTable().find((row) => row["tolerated liars, by trying all groups"] === 1)!.nodes;
   expect(textOf("counting")).toMention(fewest);
 });
 
-test("backups that execute on the pre-prepare alone diverge", async () => {
-  const books = await read(({ unprepared }) => unprepared.summary.books);
-  expect(books).toMatchObject({ Kurla: ["drains"], Andheri: ["pumps"] });
+test("of the four clusters, only the last executes exactly one request, and its drains have only Kurla's vote", () => {
+  const sheets = [pbftSheet("small quorums"), pbftSheet("large quorums")].flatMap(({ text }) =>
+    text.split("A quorum is").slice(1),
+  );
+  expect(sheets.map((sheet) => sheet.split("Executed by").length - 1)).toEqual([2, 2, 0, 1]);
+  expect(sheets[3]).toMatch(
+    /Kurla: prepare; Andheri and Dadar: closed.*\n.*for pumps.*Executed by Andheri and Dadar/,
+  );
 });
 
-test("with prepares, only Andheri and Dadar execute at sequence number 1 in the first view", async () => {
-  const books = await read(
-    ({ resolutions, twoOrders }) => resolutions.run({ ...twoOrders, untilTime: 55_000 }).summary.books,
-  );
-  expect(books).toEqual({ Kurla: [], Andheri: ["pumps"], Dadar: ["pumps"] });
-});
-
-test("without Dadar, the new view fills number 1 with a no-op and keeps the pumps at number 2", async () => {
-  const batches = await read(({ inTime }) =>
-    inTime.trace.events.flatMap((event) =>
-      event.kind === "send" && event.message.kind === "new-view"
-        ? [event.message.prePrepares.map(({ batch }) => batch.map(({ operation }) => operation))]
-        : [],
-    ),
-  );
-  expect(batches[0]).toEqual([[], ["pumps"]]);
+test("Dadar executes the drains, and two other replicas carry the certificate into view 1", () => {
+  const [, , first, second] = pbftSheet("view change").text.split("\n");
+  expect(first).toContain("Executed by Dadar.");
+  expect(second).toMatch(/for drains\. Bandra and Andheri: view-change with a certificate.*Dadar: empty/);
 });
 
 test("the new primary selects by the highest view, and fills a gap with a no-op", async () => {
@@ -54,12 +48,11 @@ test("the new primary selects by the highest view, and fills a gap with a no-op"
   expect(batches).toEqual([[], ["pumps"]]);
 });
 
-test("a backup that repeats the selection rejects a lying successor", async () => {
-  const [believed, verified] = await read(({ believed, verified }) =>
-    [believed, verified].map(({ summary }) => summary.books),
+test("a backup cannot judge a new view by its own certificate, since a correct primary need not hear of it", () => {
+  const trick = tapped(hiddenCertificate().rounds[1]!.start, "A0 B1 D1 B1 D1 D1 B1");
+  expect(describeSheet(trick.sheet()).join(" ")).toMatch(
+    /Andheri: prepare, commit;.*for pumps.*Executed by Bandra and Dadar\.$/,
   );
-  expect(believed).toMatchObject({ Andheri: ["drains"], Dadar: ["pumps"] });
-  expect(verified).toMatchObject({ Andheri: ["drains", "pumps"], Dadar: ["drains", "pumps"] });
   expect(correctChoice("ask-new-view")).toBe(
     "You cannot, unless it shows you the reports that it has collected.",
   );

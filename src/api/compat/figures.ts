@@ -5,13 +5,14 @@ export {
   /** @deprecated Use `LogReader`. */ type LogReader as LogSight,
   /** @deprecated Use `LogTerms`. */ type LogTerms as LogSpeech,
   /** @deprecated No supported replacement. */ paxosLogTerms as paxosSpeech,
-  /** @deprecated Use `pbftLabels`. */ pbftLabels as pbftLook,
   /** @deprecated Use `raftLogTerms`. */ raftLogTerms as raftSpeech,
   /** @deprecated No supported replacement. */ withDisplay as showsItself,
   /** @deprecated No supported replacement. */ defaultLabels as usualWords,
 } from "../../figures/index.ts";
 export {
   /** @deprecated No supported replacement. */ hotStuffLabels as hotStuffLook,
+  /** @deprecated No supported replacement. */ pbftLabels,
+  /** @deprecated No supported replacement. */ pbftLabels as pbftLook,
 } from "../deprecated/figures/labels.ts";
 export type {
   /** @deprecated No supported replacement. */ ComparedRun as Trialled,

@@ -100,8 +100,24 @@ export type {
 export type {
   /** @deprecated No supported replacement. */ ResolutionPbft as Resolving,
 } from "../../protocols/pbft/index.ts";
+export {
+  /** @deprecated No supported replacement. */ lyingSuccessor,
+  /** @deprecated No supported replacement. */ onlyDadarHasPrepared,
+  /** @deprecated No supported replacement. */ phrasesWithPlans,
+  /** @deprecated No supported replacement. */ twoOrders,
+} from "../deprecated/scenarios/byzantine/lying-primary.ts";
+export {
+  /** @deprecated No supported replacement. */ resolutionProtocol,
+  /** @deprecated No supported replacement. */ resolutions,
+} from "../deprecated/scenarios/byzantine/resolutions.ts";
 
 // Internal
+export type {
+  /** @internal */ Answer,
+  /** @internal */ Motion,
+  /** @internal */ ResolutionOptions,
+  /** @internal */ ResolutionSummary,
+} from "../deprecated/scenarios/byzantine/resolutions.ts";
 export type { /** @internal */ ReportedVote } from "../../course/scenarios/index.ts";
 export {
   /** @internal */ checkRules,
@@ -161,7 +177,6 @@ export {
   /** @internal */ type AcceptorRules,
   /** @internal */ acceptorWith,
   /** @internal */ type Accounts,
-  /** @internal */ type Answer,
   /** @internal */ type Answered,
   /** @internal */ type BadNight,
   /** @internal */ balanceRegister,
@@ -269,7 +284,6 @@ export {
   /** @internal */ maxDuelProposers,
   /** @internal */ maxProposers,
   /** @internal */ monsoonNetwork,
-  /** @internal */ type Motion,
   /** @internal */ movingMembers,
   /** @internal */ type MovingOptions,
   /** @internal */ type MovingSummary,
@@ -305,8 +319,6 @@ export {
   /** @internal */ type Report,
   /** @internal */ representativeOf,
   /** @internal */ type ResolutionHotStuff,
-  /** @internal */ type ResolutionOptions,
-  /** @internal */ type ResolutionSummary,
   /** @internal */ restart,
   /** @internal */ retryImmediately,
   /** @internal */ retryWithRandomDelay,

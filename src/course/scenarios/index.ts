@@ -34,20 +34,6 @@ export {
   viewChangeCosts,
 } from "./byzantine/cost/view-change.ts";
 export { type ResolutionHotStuff, chainedBlocks } from "./byzantine/chained-blocks.ts";
-export {
-  phrasesWithPlans,
-  onlyDadarHasPrepared,
-  lyingSuccessor,
-  twoOrders,
-} from "./byzantine/lying-primary.ts";
-export {
-  type Motion,
-  type ResolutionOptions,
-  type ResolutionSummary,
-  type Answer,
-  resolutions,
-  resolutionProtocol,
-} from "./byzantine/resolutions.ts";
 export { newSlotScene } from "./capstone/scene.ts";
 export {
   type JoinedLedger,

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { Adviser, choicesIn, deliver, replayCorrectly, runOf } from "../../../src/tools/board/index.ts";
-import { levels } from "../../../src/course/levels/index.ts";
+import { allLevels, levels } from "../../../src/course/levels/index.ts";
 import { hasNoEffect, scriptOf, take } from "../../../src/tools/board/run.ts";
 import { playIn } from "../../../src/tools/verify/index.ts";
 import { enabledActions, explore, type Model } from "../../../src/engine/check/index.ts";
@@ -27,10 +27,20 @@ function lostGame(model: Model<ProtocolTypes>): Script<ProtocolTypes> {
   throw new Error("Every random game was won.");
 }
 
+test.each(allLevels)(
+  "level $number is shown in its lesson's notebook, and in no other",
+  ({ number, lesson }) => {
+    const showing = globIn(notebooks, "*.ipynb").filter((file) =>
+      readFileSync(file, "utf8").includes(`show(await level(${number}))`),
+    );
+    expect(showing).toEqual(lesson === null ? [] : [join(notebooks, `${lesson}.ipynb`)]);
+  },
+);
+
 /** Every level is played in every run, but the searches take turns. */
 const searched = inTurn(levels).map(({ number }) => number);
 
-describe.each(levels)("level $number", async ({ number, lesson, par, load }) => {
+describe.each(levels)("level $number", async ({ number, par, load }) => {
   const { model, bug } = await load();
   const isSearched = searched.includes(number);
 
@@ -38,13 +48,6 @@ describe.each(levels)("level $number", async ({ number, lesson, par, load }) => 
     const { moves, run } = play(model, solutions[number]!);
     expect(moves).toHaveLength(par);
     expect(playIn(model, scriptOf(run)).violation!.property).toBe(run.broken!.property);
-  });
-
-  test("is shown in its lesson's notebook, and in no other", () => {
-    const showing = globIn(notebooks, "*.ipynb").filter((file) =>
-      readFileSync(file, "utf8").includes(`show(await level(${number}))`),
-    );
-    expect(showing).toEqual(lesson === null ? [] : [join(notebooks, `${lesson}.ipynb`)]);
   });
 
   if (isSearched)

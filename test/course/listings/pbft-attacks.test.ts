@@ -53,7 +53,7 @@ test("a step is marked in the box of the replica that takes it, and a column sho
 test("an execution is stamped only if it had a quorum of commits", () => {
   expect(attackOn("G").svg.match(/EXECUTED/g)).toHaveLength(2);
   expect(attackOn("H").svg).not.toMatch(/EXECUTED|class="won/);
-  expect(attackOn("H").svg).toContain("without a quorum");
+  expect(attackOn("H").svg).toContain("on too few commits");
 });
 
 test("a certificate that was ignored ends in a cross, and the text alternative says so", () => {

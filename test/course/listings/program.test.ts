@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { levelNumbered } from "../../../src/course/levels/index.ts";
 import { ClassSource, type ProcessClass } from "../../../src/course/listings/class-source.ts";
 import { MultiPaxos } from "../../../src/course/listings/log-program.ts";
+import { Replica } from "../../../src/course/listings/pbft-program.ts";
 import { DurablePaxos, Paxos } from "../../../src/course/listings/program.ts";
 import { protocolOf } from "../../../src/protocols/core/index.ts";
 import { classIn, listingIn } from "./lessons.ts";
@@ -19,6 +20,7 @@ const textOf = (Class: ProcessClass) =>
 test.each([
   { lesson: "02-single-decree", Copy: Paxos },
   { lesson: "03-failures", Copy: DurablePaxos },
+  { lesson: "09-byzantine", Copy: Replica },
 ])("the program that the figures and levels run is the listing of $lesson", async ({ lesson, Copy }) => {
   const Listed = await classIn(lesson);
   expect(textOf(Copy)).toBe(textOf(Listed));

@@ -8,7 +8,7 @@ import {
   possibleMoves,
   runOf,
 } from "../../../src/tools/board/index.ts";
-import { level, levels, levelNumbered } from "../../../src/course/levels/index.ts";
+import { allLevels, level, levelNumbered } from "../../../src/course/levels/index.ts";
 import { take } from "../../../src/tools/board/run.ts";
 import { enabledActions } from "../../../src/engine/check/index.ts";
 import { always } from "../../support/always.ts";
@@ -105,7 +105,7 @@ test("Adviser throws if the win needs an action that the board does not offer", 
 });
 
 test("level rejects an unknown number", async () => {
-  await expect(level(levels.length + 1)).rejects.toThrow(
-    `Unknown level ${levels.length + 1}; expected a number from 1 to ${levels.length}.`,
+  await expect(level(allLevels.length + 1)).rejects.toThrow(
+    `Unknown level ${allLevels.length + 1}; expected a number from 1 to ${allLevels.length}.`,
   );
 });

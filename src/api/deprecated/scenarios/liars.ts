@@ -5,12 +5,8 @@ import { milliseconds, sameData, seconds, type NodeId } from "../../../protocols
 import { type Rules, pbftLies, pbftAmongLiars, type AmongLiars } from "../../../protocols/pbft/index.ts";
 import type { Trace } from "../../../engine/sim/index.ts";
 import { shortestStory, type FoundViolation } from "./byzantine/lying-paxos.ts";
-import { cutOff } from "../../../course/scenarios/byzantine/lying-primary.ts";
-import {
-  resolutions,
-  type ResolutionPbft,
-  type ResolutionSummary,
-} from "../../../course/scenarios/byzantine/resolutions.ts";
+import { cutOff } from "./byzantine/lying-primary.ts";
+import { resolutions, type ResolutionPbft, type ResolutionSummary } from "./byzantine/resolutions.ts";
 import {
   requireIntegerInRange,
   scenario,

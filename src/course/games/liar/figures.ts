@@ -41,7 +41,8 @@ function split(n: number, quorum: number, sides: readonly (readonly NodeId[])[])
   const end = [drains, pumps].reduce((world, subject, side) => {
     const message = lyingPrePrepare(world, cluster, subject);
     const proposed = world.deliver(sides[side]!.map((to) => ({ from: 0, to, message })));
-    return vote(proposed, cluster, subject, sides[side]!);
+    const backups = sides[side]!;
+    return vote(proposed, cluster, subject, backups, backups.length + 1 < quorum ? [] : backups);
   }, worldOf(cluster));
   return sheetOf(end, cluster);
 }

@@ -8,8 +8,8 @@ import { startOf, type Setting } from "./taps.ts";
 const values = ["drains", "pumps"];
 const goal = "Make one replica execute the drains, and another the pumps.";
 
-export const twins = values.map((value) => ({ view: 0, value }));
-export const twoViews = values.map((value, view) => ({ view, value }));
+const twins = values.map((value) => ({ view: 0, value }));
+const twoViews = values.map((value, view) => ({ view, value }));
 
 const executed = (world: Replicas): readonly string[] =>
   distinct(executionsIn(world).map(({ value }) => value));
@@ -120,7 +120,7 @@ const howToChangeView =
 
 const withoutH: Round = {
   id: "without-H",
-  title: "A certificate is enough",
+  title: "Without line H",
   goal,
   briefing:
     "Three replicas have voted for the drains, and each will execute them as soon as it holds a certificate. You are Kurla, the next primary. You may pick any three reports, including your own, but a certificate among them binds you.",
@@ -140,7 +140,7 @@ const withoutH: Round = {
 
 const withH: Round = {
   id: "with-H",
-  title: "A quorum must know",
+  title: "With line H",
   goal,
   briefing:
     "Line H is back, so a replica executes a request only when three have sent a commit. You add your own commit wherever it helps.",

@@ -31,7 +31,7 @@ import { scenario, type Scenario, type SeededOptions } from "../scenario.ts";
 import { steadyNetwork, submit } from "../schedule.ts";
 import { committee } from "../wards.ts";
 import type { ResolutionHotStuff } from "./chained-blocks.ts";
-import { resolutionBook } from "./resolutions.ts";
+import { resolutionBook } from "../../../protocols/pbft/index.ts";
 
 export interface BranchesOptions extends SeededOptions {
   readonly rules: Partial<Rules>;

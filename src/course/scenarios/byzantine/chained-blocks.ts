@@ -10,7 +10,7 @@ import {
 } from "../scenario.ts";
 import { steadyNetwork, submit } from "../schedule.ts";
 import { committee } from "../wards.ts";
-import { resolutionBook } from "./resolutions.ts";
+import { resolutionBook } from "../../../protocols/pbft/index.ts";
 
 export type ResolutionHotStuff = HotStuff<readonly string[], string, string>;
 

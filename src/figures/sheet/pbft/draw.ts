@@ -138,8 +138,8 @@ function drawFoot(column: PbftColumn, index: number, scene: PbftScene): string {
     );
   }
   if (executors.length > 0) {
-    const isRoomy = textWidth("without a quorum", 11) <= boxWidth;
-    return ["executed", by(executors), isRoomy ? "without a quorum" : "no quorum"]
+    const isRoomy = textWidth("on too few commits", 11) <= boxWidth;
+    return ["executed", by(executors), isRoomy ? "on too few commits" : "too early"]
       .map((words, nth) => write("wrong", top + 7 + 14 * nth, 11, words))
       .join("");
   }
@@ -210,7 +210,7 @@ function drawRings({ sheet, shown, frameOf, width }: PbftScene): string {
   return [...groupedBy(boxes, ({ text }) => text)]
     .map(([text, frames]) => {
       const [{ x, y }, last] = [frames[0]!, frames.at(-1)!];
-      const frame = { x, y, width: last.x + last.width - x, height: last.y + last.height + 2 - y };
+      const frame = { x, y, width: last.x + last.width - x, height: last.y + last.height + 4 - y };
       return outlined("ring", frame, text, width);
     })
     .join("");

@@ -36,7 +36,7 @@ interface PlayedProps extends LevelProps {
 
 function Played({ level, game, onWin, next }: PlayedProps) {
   const rounds = useRounds(level.number, game, onWin);
-  const { round, index, position, taps, help } = rounds;
+  const { round, position, taps, help } = rounds;
   const [briefed, setBriefed] = useState(taps.length === 0 ? null : round);
   const board = useFocusKeeper();
   const isBriefing = briefed !== round;
@@ -54,60 +54,27 @@ function Played({ level, game, onWin, next }: PlayedProps) {
           scrollToControls(board.current!);
         }}
       />
-      <GameSheet rounds={rounds} values={game.values} />
+      <GameSheet {...{ game, rounds }} />
       <p class={position.isRefusal && !help.text ? "caption warning" : "caption"} role="status">
         <Coloured text={help.text ?? position.caption} values={game.values} />
       </p>
       <div class="outcome" role="status">
         {position.ending && <Outcome {...position.ending} />}
-        {isComplete(position) && (
-          <p class="choices">
-            {index + 1 < game.rounds.length ? (
-              <button type="button" class="primary" onClick={() => rounds.open(index + 1)}>
-                Next round
-              </button>
-            ) : (
-              next && (
-                <a href={next} class="primary">
-                  Next level
-                </a>
-              )
-            )}
-          </p>
-        )}
+        {isComplete(position) && <Onwards {...{ game, rounds, next }} />}
       </div>
       <div class="bar" onClick={() => setBriefed(round)}>
-        <button type="button" aria-disabled={taps.length === 0} onClick={() => rounds.keep(-1)}>
-          Undo
-        </button>
-        <button type="button" aria-disabled={taps.length === 0} onClick={() => rounds.keep(0)}>
-          Start again
-        </button>
-        {!isComplete(position) && (
-          <button type="button" class="help" onClick={help.act}>
-            {help.label}
-          </button>
-        )}
-        <nav aria-label="Rounds">
-          <span class="soft">Round</span>
-          {game.rounds.map(({ id }, nth) => (
-            <button
-              key={id}
-              type="button"
-              aria-label={`Round ${nth + 1}`}
-              aria-pressed={nth === index}
-              onClick={() => rounds.open(nth)}
-            >
-              {nth + 1}
-            </button>
-          ))}
-        </nav>
+        <Controls {...{ game, rounds }} />
       </div>
     </section>
   );
 }
 
-const Header = ({ level, game, rounds: { round, index } }: PlayedProps & { readonly rounds: Rounds }) => (
+interface PartProps {
+  readonly game: Game;
+  readonly rounds: Rounds;
+}
+
+const Header = ({ level, game, rounds: { round, index } }: PartProps & Pick<PlayedProps, "level">) => (
   <div aria-live="polite">
     <p class="heading soft">
       <span>
@@ -147,7 +114,53 @@ const Outcome = ({ kind, headline, text }: Ending) => (
   </>
 );
 
-function GameSheet({ rounds, values }: { readonly rounds: Rounds; readonly values: readonly string[] }) {
+const Onwards = ({ game, rounds: { index, open }, next }: PartProps & Pick<LevelProps, "next">) => (
+  <p class="choices">
+    {index + 1 < game.rounds.length ? (
+      <button type="button" class="primary" onClick={() => open(index + 1)}>
+        Next round
+      </button>
+    ) : (
+      next && (
+        <a href={next} class="primary">
+          Next level
+        </a>
+      )
+    )}
+  </p>
+);
+
+const Controls = ({ game, rounds: { index, position, taps, help, keep, open } }: PartProps) => (
+  <>
+    <button type="button" aria-disabled={taps.length === 0} onClick={() => keep(-1)}>
+      Undo
+    </button>
+    <button type="button" aria-disabled={taps.length === 0} onClick={() => keep(0)}>
+      Start again
+    </button>
+    {!isComplete(position) && (
+      <button type="button" class="help" onClick={help.act}>
+        {help.label}
+      </button>
+    )}
+    <nav aria-label="Rounds">
+      <span class="soft">Round</span>
+      {game.rounds.map(({ id }, nth) => (
+        <button
+          key={id}
+          type="button"
+          aria-label={`Round ${nth + 1}`}
+          aria-pressed={nth === index}
+          onClick={() => open(nth)}
+        >
+          {nth + 1}
+        </button>
+      ))}
+    </nav>
+  </>
+);
+
+function GameSheet({ game: { values }, rounds }: PartProps) {
   const { position, help, play } = rounds;
   const host = useRef<HTMLDivElement>(null);
   const room = useRoom(host);

@@ -51,11 +51,11 @@ export function useRounds(level: number, game: Game, onWin: (() => void) | undef
     keep,
     index: Math.max(0, game.rounds.indexOf(round)),
     help: { ...help, text: help.text ?? (isShortened ? shortenedGame : undefined) },
-    play(id: string): void {
+    play: (id: string): void => {
       const next = position.taps.find((tap) => tap.id === id)!.next();
       change({ round, taps: [...taps, id], positions: [...positions, next] });
     },
-    open(index: number): void {
+    open: (index: number): void => {
       const opened = game.rounds[index]!;
       if (opened !== round) change({ round: opened, taps: [], positions: [opened.start] });
     },

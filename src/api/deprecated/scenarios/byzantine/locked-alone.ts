@@ -23,7 +23,7 @@ import {
   type SeededOptions,
 } from "../../../../course/scenarios/scenario.ts";
 import { steadyNetwork, submit } from "../../../../course/scenarios/schedule.ts";
-import { resolutionBook } from "../../../../course/scenarios/byzantine/resolutions.ts";
+import { resolutionBook } from "../../../../protocols/pbft/index.ts";
 import type { ResolutionHotStuff } from "../../../../course/scenarios/byzantine/chained-blocks.ts";
 
 export interface LockedAloneOptions extends SeededOptions {

@@ -1,4 +1,9 @@
-import { byzantineGroup, withFaulty, type Faulty, type Group } from "../../../protocols/byzantine/index.ts";
+import {
+  byzantineGroup,
+  withFaulty,
+  type Faulty,
+  type Group,
+} from "../../../../protocols/byzantine/index.ts";
 import {
   milliseconds,
   nodes,
@@ -7,7 +12,7 @@ import {
   type NodeId,
   type Protocol,
   type Time,
-} from "../../../protocols/core/index.ts";
+} from "../../../../protocols/core/index.ts";
 import {
   askedAndExecuted,
   logEventIn,
@@ -16,14 +21,19 @@ import {
   type Timing,
   resolutionBook,
   type ResolutionPbft,
-} from "../../../protocols/pbft/index.ts";
-import { among, logAgreement, onlyAskedExecuted } from "../../../protocols/properties/index.ts";
-import type { Run, Scheduled } from "../../../engine/sim/index.ts";
-import { countMessages, scenario, type Scenario, type SeededOptions } from "../scenario.ts";
-import { reliableNetwork, submit } from "../schedule.ts";
-import { committee, wards } from "../wards.ts";
+} from "../../../../protocols/pbft/index.ts";
+import { among, logAgreement, onlyAskedExecuted } from "../../../../protocols/properties/index.ts";
+import type { Run, Scheduled } from "../../../../engine/sim/index.ts";
+import {
+  countMessages,
+  scenario,
+  type Scenario,
+  type SeededOptions,
+} from "../../../../course/scenarios/scenario.ts";
+import { reliableNetwork, submit } from "../../../../course/scenarios/schedule.ts";
+import { committee, wards } from "../../../../course/scenarios/wards.ts";
 
-export { resolutionBook, type ResolutionPbft };
+export type { ResolutionPbft };
 
 /** A client request: the command `plan` is submitted to `node` at time `at`. */
 export interface Motion {

@@ -1,12 +1,12 @@
-import { originOf, type Scheduled, type Trace } from "../../../engine/sim/index.ts";
+import { originOf, type Scheduled, type Trace } from "../../../../engine/sim/index.ts";
 import {
   digestOf,
   lying,
   onlyInView,
   signatures,
   type Behaviour,
-} from "../../../protocols/byzantine/index.ts";
-import { milliseconds, type NodeId, type Phrasebook, type Time } from "../../../protocols/core/index.ts";
+} from "../../../../protocols/byzantine/index.ts";
+import { milliseconds, type NodeId, type Phrasebook, type Time } from "../../../../protocols/core/index.ts";
 import {
   pbftPhrases,
   pictureKnowing,
@@ -16,10 +16,10 @@ import {
   pbftLies,
   keysOf,
   type ResolutionPbft,
-} from "../../../protocols/pbft/index.ts";
-import { send } from "../effects.ts";
-import { cutLinks, reconnect, separate } from "../schedule.ts";
-import { andheri, bandra, committee, dadar, kurla } from "../wards.ts";
+} from "../../../../protocols/pbft/index.ts";
+import { send } from "../../../../course/scenarios/effects.ts";
+import { cutLinks, reconnect, separate } from "../../../../course/scenarios/schedule.ts";
+import { andheri, bandra, committee, dadar, kurla } from "../../../../course/scenarios/wards.ts";
 import type { ResolutionOptions } from "./resolutions.ts";
 
 type Variant = Partial<ResolutionOptions>;

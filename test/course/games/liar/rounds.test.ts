@@ -1,0 +1,107 @@
+import { describe, expect, test } from "vitest";
+import { reachableFrom, solutionFrom, type Position } from "../../../../src/course/games/game.ts";
+import { equivocation, hiddenCertificate } from "../../../../src/course/games/liar/rounds.ts";
+import { describeSheet, type PbftSheet } from "../../../../src/figures/sheet/index.ts";
+import { listingIn } from "../../listings/lessons.ts";
+import { tapped } from "../play.ts";
+
+const rounds = [...equivocation().rounds, equivocation().former!.round, ...hiddenCertificate().rounds];
+const startOf = (id: string) => rounds.find((round) => round.id === id)!.start;
+
+const columnsIn = (position: Position) => (position.sheet() as PbftSheet).columns;
+const redMarksIn = (position: Position) =>
+  columnsIn(position).flatMap(({ boxes }) =>
+    boxes.flatMap(({ brokenRules }) => brokenRules.map(({ kind }) => kind)),
+  );
+const disagree = (position: Position) =>
+  columnsIn(position).every(({ boxes }) => boxes.some(({ hasExecuted }) => hasExecuted));
+
+describe.each([
+  { id: "three", end: "won", fewestTaps: 4, redMarks: [] },
+  { id: "small-quorums", end: "won", fewestTaps: 4, redMarks: [] },
+  { id: "four", end: "foiled", fewestTaps: 3, redMarks: [] },
+  { id: "without-B", end: "won", fewestTaps: 8, redMarks: ["two votes"] },
+  { id: "without-H", end: "won", fewestTaps: 6, redMarks: ["too few"] },
+  { id: "with-H", end: "foiled", fewestTaps: 5, redMarks: [] },
+])("a search of all taps in the round $id", ({ id, end, fewestTaps, redMarks }) => {
+  const positions = Array.from(reachableFrom(startOf(id)), ({ position }) => position);
+
+  test(`finds that it is ${end} in ${fewestTaps} taps, and can be completed in no other way`, () => {
+    const ends = positions.flatMap(({ ending }) => (ending && ending.kind !== "lost" ? ending.kind : []));
+    expect(new Set(ends)).toEqual(new Set([end]));
+    expect(solutionFrom(startOf(id))).toHaveLength(fewestTaps);
+  });
+
+  test("finds a win exactly where the sheet shows both requests executed", () => {
+    for (const position of positions) expect(position.ending?.kind === "won").toBe(disagree(position));
+  });
+
+  test("finds no red mark but that of the struck line, which every win has", () => {
+    expect([...new Set(positions.flatMap(redMarksIn))]).toEqual(redMarks);
+    for (const position of positions.filter(disagree))
+      expect([...new Set(redMarksIn(position))]).toEqual(redMarks);
+  });
+
+  test("finds a tap in exactly the boxes that show one", () => {
+    for (const position of positions.filter(({ ending }) => ending === undefined)) {
+      const shown = columnsIn(position).flatMap(({ boxes }, column) =>
+        boxes.flatMap(({ offer }, row) => (offer ? `${row} ${column}` : [])),
+      );
+      expect(shown.sort()).toEqual(position.taps.map(({ row, column }) => `${row} ${column}`).sort());
+    }
+  });
+});
+
+test.each([
+  ["four", "K0 K1", "Kurla refuses, by line B: it votes for only one request in a view."],
+  ["four", "K0 K0", "Kurla refuses, by line F: it has seen 2 prepares for the drains, and a quorum is 3."],
+  [
+    "with-H",
+    "A1 A1",
+    "Andheri refuses, by line C: a new view needs 3 reports, counting yours, so more replicas must time out.",
+  ],
+  [
+    "with-H",
+    "A0 A1 B1 B1",
+    "Bandra refuses, by line D: the reports that you have include a certificate for another request.",
+  ],
+  ["with-H", "A1 A0", "Andheri refuses, by line E: it has left view 0."],
+])(
+  "in the round %s, the last tap of %s is refused by a named line, and changes nothing",
+  (id, taps, caption) => {
+    const refused = tapped(startOf(id), taps);
+    expect(refused).toMatchObject({
+      caption,
+      isRefusal: true,
+      key: tapped(startOf(id), taps.slice(0, -3)).key,
+    });
+    expect(refused.ending).toBeUndefined();
+  },
+);
+
+test("the trick that wins without line H harms nobody with it", () => {
+  const trick = "A0 B1 D1 B1 D1 D1";
+  expect(tapped(startOf("without-H"), trick).ending?.kind).toBe("won");
+  expect(tapped(startOf("with-H"), `${trick} B1`).ending).toMatchObject({
+    kind: "lost",
+    headline: "No harm is done.",
+  });
+});
+
+test("without line B, a replica that has voted for both requests can still commit to the first", () => {
+  expect(tapped(startOf("without-B"), "K0 A0 A1 D1 K0 A0 A1 D1").ending?.kind).toBe("won");
+});
+
+test("the sheet says whom the liar has told what, and closes a box before its request has been proposed", () => {
+  expect(describeSheet(tapped(startOf("three"), "K0 K0").sheet())).toEqual([
+    "A quorum is 2 of 3. Bandra is a liar.",
+    "View 0 of Bandra, for drains. Bandra: prepare to Kurla, commit to Kurla; Kurla: prepare, commit; Andheri: empty. Executed by Kurla.",
+    "View 0 of Bandra, for pumps. Bandra and Andheri: empty; Kurla: closed.",
+  ]);
+});
+
+test("a struck line is quoted from the lesson's listing", () => {
+  const quoted = rounds.flatMap(({ struck }) => (struck ? `${struck.letter}: ${struck.line}` : []));
+  expect(quoted).toHaveLength(2);
+  for (const line of quoted) expect(listingIn("09-byzantine")).toContain(line);
+});

@@ -51,7 +51,7 @@ test("the new primary selects by the highest view, and fills a gap with a no-op"
 test("a backup cannot judge a new view by its own certificate, since a correct primary need not hear of it", () => {
   const trick = tapped(hiddenCertificate().rounds[1]!.start, "A0 B1 D1 B1 D1 D1 B1");
   expect(describeSheet(trick.sheet()).join(" ")).toMatch(
-    /Andheri: prepare, commit;.*for pumps.*Executed by Bandra and Dadar\.$/,
+    /Andheri: prepare, commit\. .*for pumps.*Executed by Bandra and Dadar\.$/,
   );
   expect(correctChoice("ask-new-view")).toBe(
     "You cannot, unless it shows you the reports that it has collected.",

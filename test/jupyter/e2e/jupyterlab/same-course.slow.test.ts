@@ -6,10 +6,11 @@ import { readNotebook, writeNotebook, type Cell } from "../../../../src/kernel/i
 import { byCells } from "../../../../src/lab/server/lessons/by-cells.ts";
 import { findDependencies } from "../../../../src/lab/shared/needed-cells.ts";
 import { digestOf } from "../../../../src/judge/study/stubs.ts";
+import { gameLevels } from "../../../../src/course/levels/catalogue.ts";
 import { solutions } from "../../../course/levels/solutions.ts";
 import { folderOfSuite } from "../../../support/folders.ts";
 import { needs } from "../../../support/needs.ts";
-import { playOn } from "../../../lab/e2e/board.ts";
+import { playOn, playRounds } from "../../../lab/e2e/board.ts";
 import { launchBrowser, whyNoBrowser } from "../../../support/browser.ts";
 import { finale, firstAttack, RepairOnPage } from "../../../lab/e2e/opening.ts";
 import {
@@ -89,6 +90,13 @@ describe("in JupyterLab", { timeout: 240_000, ...needs(whyNoJupyterLab, whyNoBro
     await third.getByText("tap this", { exact: true }).waitFor();
     await playOn(fourth, solutions[4]!);
     await fourth.getByText("You broke it in").waitFor();
+  });
+
+  test.each(gameLevels)("level $number is won round by round", async ({ number, lesson, load }) => {
+    const page = await run(`rounds-${number}`, lesson!, [`level-${number}`]);
+    const board = page.getByRole("region", { name: `Level ${number}:` });
+    await playRounds(board, await load());
+    expect(await board.getByRole("button", { name: "Next round" }).count()).toBe(0);
   });
 
   test("a slider redraws its figure, and changes neither the notebook nor its variables", async () => {

@@ -7,9 +7,10 @@ import { beforeAll, expect, test } from "vitest";
 import { explore } from "../../../../src/engine/check/index.ts";
 import { explorerHtml } from "../../../../src/api/deprecated/figures/html.ts";
 import { explorerView, modelNamed } from "../../../../src/tools/verify/index.ts";
+import { gameLevels } from "../../../../src/course/levels/catalogue.ts";
 import { solutions } from "../../../course/levels/solutions.ts";
 import { inTurn } from "../../../support/turns.ts";
-import { playOn } from "../board.ts";
+import { playOn, playRounds } from "../board.ts";
 import { finale, firstAttack, RepairOnPage, rightCards } from "../opening.ts";
 import { typed } from "../../../support/typed.ts";
 import { describeLab } from "./suite.ts";
@@ -69,6 +70,18 @@ function accessibilityTests(visit: LabVisit): void {
       expect(await allViolations(page, ".level-place")).toEqual([]);
     }
   });
+
+  test.each(gameLevels)(
+    "no violations at all in level $number, at its start or its end",
+    async ({ number, load }) => {
+      const page = await visit.open(`/#level-${number}`);
+      const board = page.getByRole("region", { name: `Level ${number}:` });
+      await board.getByRole("button", { name: "Round 1" }).click();
+      expect(await allViolations(page, ".level-place")).toEqual([]);
+      await playRounds(board, await load());
+      expect(await allViolations(page, ".level-place")).toEqual([]);
+    },
+  );
 
   test("no serious violations in the single-player game, before and after it ends", async () => {
     const page = await visit.open("/evening");

@@ -12,6 +12,7 @@ import {
   type SystemState,
   runOutcome,
 } from "../../../protocols/core/index.ts";
+import { formatList } from "../../../text/index.ts";
 import { crashStride, outcomeOf, stepKind } from "../engine/step-kind.ts";
 import { checkpoint } from "../interruption.ts";
 import { ModelFault } from "../step-fault.ts";
@@ -52,7 +53,7 @@ export class CounterCheck<V extends ProtocolTypes> {
 
   get assumptions(): readonly string[] {
     return [
-      `only the differences between the \`counters\` (${this.#names}) matter (checked on a sample only)`,
+      `adding the same amount to every ${formatList([...this.#keys])} changes nothing (checked on a sample only)`,
     ];
   }
 

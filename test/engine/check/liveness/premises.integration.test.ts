@@ -152,7 +152,7 @@ describe("`counters`", () => {
 
   test("are checked on a sample of values, and the verdict says so", async () => {
     expect(headline(await verify(rounds(() => false, ends)))).toMatchInlineSnapshot(
-      `"Violated: "done" may never happen, in a sketch after 1 step: the run repeats a cycle forever, and "done" never happens, assuming that only the differences between the \`counters\` (round) matter (checked on a sample only)."`,
+      `"Violated: "done" may never happen, in a sketch after 1 step: the run repeats a cycle forever, and "done" never happens, assuming that adding the same amount to every round changes nothing (checked on a sample only)."`,
     );
   });
 

@@ -19,6 +19,7 @@ import { beginsWithVotes, logEventsIn, valuesIn } from "./log-events.ts";
 import { logLensFor } from "./log-lens.ts";
 import { readLog } from "./log.ts";
 import { observersSheet } from "./observer.ts";
+import { withPile } from "./pile.ts";
 import { proposersSheet } from "./proposer.ts";
 import { distinct, withBox, type Sheet } from "./sheet.ts";
 import { describeSheet } from "./words.ts";
@@ -63,7 +64,8 @@ const maxAcceptors = 15;
  * Draws a run of single-decree Paxos or Fast Paxos as a table of votes, with a row for each acceptor and a column for each ballot.
  * It says which ballots have chosen a value or still can, and marks a broken rule in red. All of this is derived from the
  * messages, so it also draws your own Paxos. If its messages are not *prepare*, *promise*, *accept* and *accepted* with the
- * usual fields, pass `translate`.
+ * usual fields, pass `translate`. If the run begins with many ballots that die without a vote, as in a duel, they are drawn as a
+ * pile of thin columns.
  *
  * A replicated log gets one such table for each slot, which also shows who has applied it. The run must be one of `multiPaxos`
  * with fixed members, or have the messages of the class in lesson 05.
@@ -172,7 +174,9 @@ function readDecision(
     event.kind === "request" ? (valueIn(event.request) ?? []) : [],
   );
   const values = distinct([...requested.sort(), ...history.values]);
-  return { sheet, values, proposer: history.heads[own ?? -1]?.owner };
+  // A pile would hide the ballots that have been given names, and a proposer's reasons for ruling them out.
+  const mayPile = own === null && names.size === 0;
+  return { sheet: mayPile ? withPile(sheet) : sheet, values, proposer: history.heads[own ?? -1]?.owner };
 }
 
 function withRings(sheet: Sheet, rings: NonNullable<VoteSheetOptions["rings"]>, history: History): Sheet {

@@ -12,6 +12,8 @@ export interface SheetLayout {
   readonly shown: readonly number[];
   /** How many columns there was no room for. */
   readonly omitted: number;
+  /** Where the pile begins, and how many thin columns it has room for. They are neither `shown` nor `omitted`. */
+  readonly pile?: { readonly x: number; readonly pitch: number; readonly places: number };
   readonly names: readonly string[];
   readonly boxWidth: number;
   readonly boxHeight: number;

@@ -5,6 +5,7 @@ import { isPbft } from "./pbft/sheet.ts";
 import {
   columnsIn,
   faultOf,
+  hasDelays,
   isPromiseDrawn,
   isProposersView,
   type Column,
@@ -16,7 +17,9 @@ import { describeFaultsInLog } from "./words.ts";
 const margin = 16;
 /** A box that can be tapped has to be higher than its marks need. A log of five nodes fits a slide only with lower ones. */
 export const boxHeights = { low: 28, read: 35, tapped: 46 } as const;
-export const footHeight = 48;
+export const [footHeight, heldHeight] = [48, 18];
+/** On a phone, this share leaves two columns just enough room for words. */
+const [pileShare, maxPilePitch] = [0.35, 32];
 const [minPitch, maxPitch, rowGap] = [44, 190, 9] as const;
 /** Enough for a word such as "pay 150". */
 const minLogPitch = 65;
@@ -38,21 +41,28 @@ export function layOutSheet(
   const page = { names, inset, boxHeight, left: left + 3, room: room - 3, isLive };
   if (sheet.slots !== undefined) return layOutLog(sheet, page);
   if (isPbft(sheet)) return layOutPbft(sheet, page);
-  const shown = mostInteresting([...columns.keys()], columns, Math.floor(room / minPitch));
-  const pitch = Math.min(maxPitch, room / shown.length);
+  const piled = sheet.pile?.size ?? 0;
+  const places = Math.max(piled, sheet.pile?.places ?? 0);
+  const pileWidth = Math.min(pileShare * room, places * maxPilePitch);
+  const pile = { x: left, pitch: pileWidth / places, places };
+  const unpiled = [...columns.keys()].slice(piled);
+  const shown = mostInteresting(unpiled, columns, Math.floor((room - pileWidth) / minPitch));
+  const pitch = Math.min(maxPitch, (room - pileWidth) / shown.length);
   const gap = pitch < 110 ? 12 : 20;
   const headHeight = isLive || columns.some(({ fault, status }) => fault ?? status) ? 68 : 56;
-  const x = (column: number): number => left + shown.indexOf(column) * pitch + gap / 2;
+  const x = (column: number): number =>
+    column < piled ? left + column * pile.pitch : left + pileWidth + shown.indexOf(column) * pitch + gap / 2;
   const y = (row: number): number => headHeight + row * (boxHeight + rowGap);
   return {
     width: Math.min(
       maxWidth,
-      Math.max(isLive ? 0 : 520, Math.ceil(left + shown.length * pitch + margin / 2)),
+      Math.max(isLive ? 0 : 520, Math.ceil(left + pileWidth + shown.length * pitch + margin / 2)),
     ),
-    height: y(rows.length) + footHeight,
+    height: y(rows.length) + (hasDelays(sheet) ? heldHeight : 0) + footHeight,
     inset,
     shown,
-    omitted: columns.length - shown.length,
+    omitted: unpiled.length - shown.length,
+    ...(places > 0 && { pile }),
     names,
     boxWidth: pitch - gap,
     boxHeight,
@@ -62,7 +72,7 @@ export function layOutSheet(
     y,
     frameOf: (row, column) => ({
       x: x(column),
-      width: pitch - gap,
+      width: column < piled ? pile.pitch : pitch - gap,
       ...(row === null ? { y: 4, height: 52 } : { y: y(row), height: boxHeight }),
     }),
   };

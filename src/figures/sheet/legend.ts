@@ -5,7 +5,7 @@ import { around, arrow, bar, centred, hatching, rect, shape } from "./marks.ts";
 import type { Scene } from "./columns.ts";
 import { pbftLegend } from "./pbft/marks.ts";
 import { isPbft } from "./pbft/sheet.ts";
-import { isPromiseDrawn } from "./sheet.ts";
+import { isPromiseDrawn, piledColumns } from "./sheet.ts";
 import { termsOf } from "./words.ts";
 
 /**
@@ -26,6 +26,8 @@ export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = fals
   const announcements = sheet.slots?.flatMap((slot) => slot.announcements ?? []) ?? [];
   const votes = boxes.flatMap((box) => box.votes);
   const drawn = new Set([...columns.flatMap(({ proposed }) => proposed), ...votes]);
+  const piled = piledColumns(sheet);
+  const piledBoxes = piled.flatMap((column) => column.boxes);
   const middle = { x: 20, y: 0 };
   const pill = (kind: string): string => group(`${kind} plain`, [rect("lozenge", around(middle, 26, 14), 7)]);
   const { promise: word } = termsOf(sheet);
@@ -33,7 +35,8 @@ export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = fals
     ...values.map(
       (value) =>
         [
-          isTight && drawn.has(value),
+          (isTight && drawn.has(value)) ||
+            (!isLive && piled.some(({ proposed }) => proposed.includes(value))),
           shape(hueAmong(values, value), middle, 6),
           fitText(value, 12, 200),
         ] as const,
@@ -45,7 +48,7 @@ export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = fals
     ],
     [isLive && votes.length > 0, pill("cast"), "vote"],
     [
-      (isLive || isTight) && boxes.some(({ state }) => state === "closed"),
+      [...(isLive || isTight ? boxes : []), ...piledBoxes].some(({ state }) => state === "closed"),
       hatching(around(middle, 32, 20)),
       isLive ? "may not vote here" : "closed",
     ],
@@ -65,6 +68,7 @@ export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = fals
       centred("soft", middle, 16, "?"),
       sheet.rows.some(({ isUnseen }) => isUnseen) ? "unknown to you" : "unknown to the proposer",
     ],
+    [piledBoxes.some(({ isRefused }) => isRefused), centred("bad", middle, 14, "✕"), "refused"],
     [boxes.some(({ isNew }) => isNew), rect("cell latest", around(middle, 26, 16), 4), "latest move"],
   ];
   return entries.flatMap(([isShown, sample, words]) =>

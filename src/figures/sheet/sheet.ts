@@ -13,6 +13,8 @@ export interface Sheet {
   readonly slots?: readonly Slot[];
   /** Only the sheet of PBFT states the size of a quorum. Its columns and boxes have further fields. */
   readonly quorum?: number;
+  /** The first `size` columns have died without a vote, and are drawn thin. A game keeps `places` for those still to come. */
+  readonly pile?: { readonly size: number; readonly places?: number };
 }
 
 export interface Slot {
@@ -86,6 +88,8 @@ export interface Column {
   readonly status?: "reserved" | "crashed" | "asking";
   /** The words on the button that begins the ballot. */
   readonly button?: string;
+  /** In a duel, the milliseconds for which the network has held its accept. */
+  readonly held?: number;
   readonly ring?: Ring;
 }
 
@@ -162,6 +166,11 @@ export const hasVote = ({ votes }: Box, value: string | null): boolean =>
 /** The indices of a slot's columns. */
 export const columnsIn = ({ number }: Slot, { columns }: Sheet): readonly number[] =>
   columns.flatMap(({ slot }, index) => (slot === number ? index : []));
+
+export const piledColumns = ({ columns, pile }: Sheet): readonly Column[] =>
+  columns.slice(0, pile?.size ?? 0);
+
+export const hasDelays = ({ columns }: Sheet): boolean => columns.some(({ held }) => held !== undefined);
 
 export const isProposersView = ({ columns }: Sheet): boolean =>
   columns.some(({ status }) => status === "asking");

@@ -5,6 +5,7 @@ import { footHeight } from "./layout.ts";
 import { centred, hueClass, outlined, rect, stamp } from "./marks.ts";
 import { drawPbft } from "./pbft/draw.ts";
 import { isPbft } from "./pbft/sheet.ts";
+import { drawDelays, drawPile } from "./pile.ts";
 import type { Column } from "./sheet.ts";
 import { drawSlots } from "./slots.ts";
 import { footOf, noQuorum } from "./words.ts";
@@ -14,7 +15,8 @@ export const heightOf = ({ height }: Scene): number => height;
 export function drawTable(scene: Scene): string {
   const { sheet } = scene;
   if (isPbft(sheet)) return group("sheet", [drawPbft({ ...scene, sheet })]);
-  return group("sheet", [sheet.slots === undefined ? drawColumns(scene, drawFoot) : drawSlots(scene)]);
+  if (sheet.slots !== undefined) return group("sheet", [drawSlots(scene)]);
+  return group("sheet", [drawPile(scene) + drawColumns(scene, drawFoot) + drawDelays(scene)]);
 }
 
 function drawFoot(column: Column, index: number, scene: Scene): string {

@@ -20,7 +20,8 @@ export function sheetText(sheet: Sheet): readonly string[] {
           ...(rest === undefined ? [] : [describeRest(rest)]),
           ...describeFaultsInLog(sheet),
         ];
-  return [...tables, ...(omitted > 0 ? [`… and ${formatCount(omitted, "other ballot")}`] : [])];
+  const others = omitted + (sheet.pile?.size ?? 0);
+  return [...tables, ...(others > 0 ? [`… and ${formatCount(others, "other ballot")}`] : [])];
 }
 
 function tableOf(shown: readonly number[], sheet: Sheet, slot?: Slot): readonly string[] {

@@ -8,6 +8,7 @@ import {
   faultOf,
   isPromiseDrawn,
   isProposersView,
+  piledColumns,
   type Box,
   type BrokenRuleInBox,
   type Column,
@@ -200,7 +201,7 @@ function describeVotersFault(fault: BrokenRuleInBox, { label, slot }: Column, { 
 const namesOf = (rows: readonly number[], sheet: Sheet): string =>
   formatList(rows.map((row) => sheet.rows[row]!.name));
 
-/** One line for each column or slot, and one for the rows that have a status. */
+/** One line for each column or slot, one for a pile, and one for the rows that have a status. */
 export function describeSheet(sheet: Sheet): readonly string[] {
   if (isPbft(sheet)) return describePbft(sheet);
   const statuses = sheet.rows.flatMap(({ name, status }) =>
@@ -208,7 +209,10 @@ export function describeSheet(sheet: Sheet): readonly string[] {
   );
   const lines =
     sheet.slots === undefined
-      ? sheet.columns.map((column) => describeColumn(column, sheet))
+      ? [
+          ...describePile(piledColumns(sheet)),
+          ...sheet.columns.slice(sheet.pile?.size).map((column) => describeColumn(column, sheet)),
+        ]
       : [
           ...describePromises(sheet),
           ...sheet.slots.map((slot) => describeSlot(slot, sheet)),
@@ -216,6 +220,13 @@ export function describeSheet(sheet: Sheet): readonly string[] {
         ];
   return [...lines, ...(statuses.length === 0 ? [] : [statuses.join(" ")])];
 }
+
+const describePile = (piled: readonly Column[]): readonly string[] =>
+  piled.length === 0
+    ? []
+    : [
+        `${formatCount(piled.length, "ballot")} got no vote and cannot win: ${formatList(piled.map(({ label }) => label))}.`,
+      ];
 
 const describePromises = (sheet: Sheet): readonly string[] =>
   [...groupedBy([...sheet.rows.keys()], (row) => sheet.rows[row]!.promised)].flatMap(([label, rows]) =>
@@ -285,7 +296,8 @@ export function describeFoot(column: Column, sheet: Sheet): string {
   if (slot !== undefined) return describeVerdict(slot, sheet);
   const { main, detail } = footOf(column, sheet);
   const joint = column.verdict.kind === "maybe" ? ", with " : detail.startsWith("which") ? ", " : " ";
-  return [main, detail].filter(Boolean).join(joint);
+  const delay = column.held === undefined ? "" : ` (accept held for ${column.held} ms)`;
+  return [main, detail].filter(Boolean).join(joint) + delay;
 }
 
 /** @param box one of the sheet's own. */

@@ -105,6 +105,40 @@ describe("voteSheet", () => {
     expect(text.match(/Verdict/g)).toHaveLength(20);
   });
 
+  /** Two of three acceptors promise each ballot, and so kill the previous one. One of them may also vote in a ballot. */
+  const duel = (count: number, votedIn?: number) =>
+    ownPaxos(
+      ...nodes(count).flatMap((ballot) => [
+        [3, [0, 1, 2], { kind: "prepare", ballot }] as const,
+        ...[0, 1].map((node) => [node, [3], { kind: "promise", ballot, accepted: null }] as const),
+        ...(ballot === votedIn ? [[2, [3], { kind: "accepted", ballot, value: "drains" }] as const] : []),
+      ]),
+    );
+
+  it.each([8, 100])("piles up all but the last two of %i ballots that die without a vote", (count) => {
+    const { svg, text } = voteSheet(duel(count));
+    expect(svg).toContain(`>${count - 2} ballots<`);
+    expect(svg).not.toMatch(/Not shown|NaN|width="-/);
+    expect(text).toContain(`${count - 2} ballots got no vote and cannot win: 0, 1, 2,`);
+    expect(text.match(/Verdict/g)).toHaveLength(2);
+  });
+
+  it("ends the pile at a vote or a ring, and has none for a few ballots or for renamed ones", () => {
+    const rings = [{ acceptor: duel(1).names[0]!, ballot: "7", text: "look here" }];
+    const sheets = [
+      voteSheet(duel(12, 6)),
+      voteSheet(duel(12), { rings }),
+      voteSheet(duel(7)),
+      voteSheet(duel(12), { labels: { 0: "b" } }),
+    ];
+    expect(sheets.map(({ text }) => /(\d+) ballots got no vote/.exec(text)?.[1])).toEqual([
+      "6",
+      "7",
+      undefined,
+      undefined,
+    ]);
+  });
+
   it.each([
     [
       "other messages",

@@ -1,10 +1,14 @@
-import type * as Verify from "paxoslab/verify";
 import { expect, test } from "vitest";
+import { chosenIn, deliver, inFlight, refusalsIn, startDuel, wait } from "../../src/course/games/duel-run.ts";
+import { duel as duelGame } from "../../src/course/games/duel.ts";
+import { positionsAlong, reachableFrom } from "../../src/course/games/game.ts";
+import { createRandom, milliseconds as ms } from "../../src/protocols/core/index.ts";
+import { fixedBackoff } from "../../src/protocols/single-decree/index.ts";
 import { decides, inAll } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
 import { knobAt } from "./support/settings.ts";
 
-const { read, rerun, textOf, correctChoice } = await runLesson(
+const { read, rerun, textOf } = await runLesson(
   "04-duels",
   inAll(["refused-you", "refused-again-you"], decides("Bandra")),
 );
@@ -29,34 +33,70 @@ test("the duel in the diagram decides nothing in two seconds, whereas a wait of 
   expect(textOf("how-long")).toMention(25);
 });
 
-test("an adversary can prolong the duel forever, in a cycle in which both accepts are refused", async () => {
-  const text = await read(async ({ livelock }, { load }) =>
-    (await load<typeof Verify>("paxoslab/verify")).resultText(livelock),
-  );
-  const cycle = /┌[^]*└.*/.exec(text)?.[0];
-  expect(textOf("cycle-after")).toMention(Number(/\d+/.exec(cycle!)![0]));
-  expect(cycle).not.toMatch(/crashes|lost/);
-  expect(cycle).toMatch(/request to accept .* from Bandra; it refuses/);
-  expect(cycle).toMatch(/request to accept .* from Kurla; it refuses/);
-  expect(correctChoice("ask-endless-proof")).toBe(
-    "None, because the adversary can outwait any of the timers.",
-  );
+test("a proposer that is far behind jumps above the promise in a nack with a single retry", () => {
+  const [ballot, promised] = [
+    { round: 1, node: 0 },
+    { round: 100, node: 1 },
+  ];
+  const { sent } = startDuel({ retry: fixedBackoff({ first: 0 }) })
+    .world.deliver([{ from: 2, to: 0, message: { kind: "nack", ballot, promised } }])
+    .step(0, { kind: "timer", timer: "retry" });
+  expect(sent.at(-1)!.message).toEqual({ kind: "prepare", ballot: { round: 101, node: 0 } });
 });
 
-test("after line 12 of the cycle, the accept settles the decision unless the prepare overtakes it", async () => {
-  const text = await read(async ({ livelock }, { load }) =>
-    (await load<typeof Verify>("paxoslab/verify")).resultText(livelock),
+test("an adversary that holds each accept until the rival's timer fires outwaits random waits too", () => {
+  const random = createRandom(1, "waits");
+  const backoff = () => {
+    const drawn = ms(random.integer(1, 1000));
+    return { min: drawn, max: drawn };
+  };
+  let run = startDuel({ retry: { ...fixedBackoff({ first: 0 }), backoff } });
+  while (refusalsIn(run).length < 30 && chosenIn(run) === undefined) {
+    const waiting = inFlight(run);
+    run = run.backoff
+      ? wait(run)
+      : deliver(run, waiting.find(({ message }) => message.kind === "prepare") ?? waiting[0]!);
+  }
+  expect(chosenIn(run)).toBeUndefined();
+});
+
+test("the check of the untouched rule draws the checker's cycle as a pile, in which both are refused and nothing is lost", async () => {
+  const { sheet, kinds, refused } = await read(({ stuckDays, withMorePasses, voteSheet }) => {
+    const { day, result } = stuckDays[0]!;
+    const trace = withMorePasses(day, result.counterexample!);
+    return {
+      sheet: voteSheet(trace).text,
+      kinds: trace.events.map(({ kind }) => kind),
+      refused: trace.events.flatMap((event) =>
+        event.kind === "send" && event.message.kind === "nack" ? event.to : [],
+      ),
+    };
+  });
+  expect(sheet).toContain("9 ballots got no vote and cannot win");
+  expect(kinds.filter((kind) => ["crash", "drop", "decide"].includes(kind))).toEqual([]);
+  expect(refused).toEqual([0, 1, 0, 1, 0, 1, 0, 1, 0]);
+});
+
+test("at the start of the duel, the accept settles the decision unless the prepare overtakes it", () => {
+  const { start } = duelGame().rounds[0]!;
+  const choosableAfter = (...taps: string[]) => {
+    const positions = positionsAlong(start, taps);
+    expect(positions).toHaveLength(taps.length + 1);
+    const verdicts = [...reachableFrom(positions.at(-1)!)].flatMap(({ position }) =>
+      position.sheet().columns.map(({ verdict }) => verdict),
+    );
+    return [...new Set(verdicts.flatMap(({ kind, values }) => (kind === "chosen" ? values : [])))].sort();
+  };
+  expect(choosableAfter()).toEqual(["drains", "pumps"]);
+  expect(choosableAfter("accept 1:0")).toEqual(["drains"]);
+  expect(choosableAfter("prepare 1:1", "accept 1:0")).toEqual(["drains", "pumps"]);
+  expect(textOf("flp-proof")).toMentionInOrder(
+    "1:0",
+    "1:1",
+    "either value",
+    "only the drains",
+    "either value",
   );
-  // Andheri, the only acceptor, keeps its promise of 2:0 until line 13, so it would accept the drains.
-  const promises = [...text.matchAll(/(\d+)\. Andheri .* promises ballot (\S+)/g)];
-  expect(promises.slice(-2).map((match) => match.slice(1))).toEqual([
-    ["7", "2:0"],
-    ["13", "3:1"],
-  ]);
-  expect(text).toMatch(/ 8\. Bandra .* proposes “the drains” at ballot 2:0/);
-  expect(text).toMatch(/12\. Kurla.* prepares ballot 3:1/);
-  expect(text).toMatch(/14\. Andheri .* refuses ballot 2:0/);
-  expect(textOf("flp-proof")).toMentionInOrder(12, "2:0", "3:1");
 });
 
 test("at every delay, nothing is decided if the timeout is below a round trip, and a longer one delays only the recovery", async () => {

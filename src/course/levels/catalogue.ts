@@ -66,6 +66,12 @@ export const gameLevels: readonly GameLevel[] = [
     lesson: "09-byzantine",
     load: async () => (await liar()).hiddenCertificate(),
   },
+  {
+    number: 15,
+    title: "The duel",
+    lesson: "04-duels",
+    load: async () => (await import("../games/duel.ts")).duel(),
+  },
 ];
 
 export const allLevels: readonly (Level | GameLevel)[] = [...levels, ...gameLevels];

@@ -14,7 +14,7 @@ const root = join(import.meta.dirname, "../../..");
 const timeout = 900_000;
 
 /** Cells that may differ: `docs/static-site.md` has the reasons. */
-const exceptions = new Set(["hasty-within", "circle-found"]);
+const exceptions = new Set(["hasty-within"]);
 
 /** Tests that each of these lessons shows the same outputs on the static site as in the kernel. */
 export function compareWithKernel(slugs: readonly string[]): void {

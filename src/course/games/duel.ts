@@ -32,7 +32,7 @@ export const duelRounds: readonly DuelRound[] = [
   {
     id: "immediate",
     title: "Immediate retry",
-    briefing: "You are the network. Tap a column to deliver its message. The replies arrive at once.",
+    briefing: "You are the network, and decide when each prepare and accept arrives. Replies arrive at once.",
     nudge: "An accept is refused only if a higher prepare has arrived before it.",
     rules: { retry: immediate },
     moral: {
@@ -79,7 +79,7 @@ export const duel = (): Game => ({ values, rounds: duelRounds.map(roundOf) });
 
 function roundOf({ rules, moral, ...round }: DuelRound): Round {
   const begun = startDuel(rules);
-  const caption = "Bandra's accept and Kurla's higher prepare are both on their way.";
+  const caption = "Bandra's accept and Kurla's higher prepare are on their way. Tap one to deliver it.";
   return { ...round, goal, start: positionOf({ run: deliver(begun, inFlight(begun)[0]!), caption }, moral) };
 }
 

@@ -201,7 +201,7 @@ it("the captions say what each tap has done", () => {
   expect([...captions("leader"), ...captions("backoff").slice(2, 4), forced.next().caption])
     .toMatchInlineSnapshot(`
     [
-      "Bandra's accept and Kurla's higher prepare are both on their way.",
+      "Bandra's accept and Kurla's higher prepare are on their way. Tap one to deliver it.",
       "The acceptors promise 1:1, so 1:0 can no longer win. Kurla sends its accept.",
       "Bandra is refused, and jumps above round 1 to prepare 2:0.",
       "The acceptors promise 2:0, so 1:1 can no longer win. Bandra sends its accept.",

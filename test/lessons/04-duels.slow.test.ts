@@ -85,11 +85,11 @@ test("at the start of the duel, the accept settles the decision unless the prepa
     const verdicts = [...reachableFrom(positions.at(-1)!)].flatMap(({ position }) =>
       position.sheet().columns.map(({ verdict }) => verdict),
     );
-    return [...new Set(verdicts.flatMap(({ kind, values }) => (kind === "chosen" ? values : [])))].sort();
+    return new Set(verdicts.flatMap(({ kind, values }) => (kind === "chosen" ? values : [])));
   };
-  expect(choosableAfter()).toEqual(["drains", "pumps"]);
-  expect(choosableAfter("accept 1:0")).toEqual(["drains"]);
-  expect(choosableAfter("prepare 1:1", "accept 1:0")).toEqual(["drains", "pumps"]);
+  expect(choosableAfter()).toEqual(new Set(["drains", "pumps"]));
+  expect(choosableAfter("accept 1:0")).toEqual(new Set(["drains"]));
+  expect(choosableAfter("prepare 1:1", "accept 1:0")).toEqual(new Set(["drains", "pumps"]));
   expect(textOf("flp-proof")).toMentionInOrder(
     "1:0",
     "1:1",

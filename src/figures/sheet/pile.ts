@@ -74,7 +74,7 @@ export function drawDelays({ sheet, shown, inset, y, frameOf }: Scene): string {
     return centred(
       "",
       { x: x + width / 2, y: middle },
-      width < 20 ? 10 : 12,
+      width < 20 ? 11 : 12,
       `${sheet.columns[column]!.held ?? ""}`,
     );
   });

@@ -25,7 +25,9 @@ test.each([
   const Listed = await classIn(lesson);
   expect(textOf(Copy)).toBe(textOf(Listed));
   expect(new ClassSource(Listed).methods.length).toBeGreaterThan(2);
-  expect(protocolOf(Copy, 3).initial(0)).toEqual(protocolOf(Listed as typeof Paxos, 3).initial(0));
+  expect(protocolOf(Copy as typeof Paxos, 3).initial(0)).toEqual(
+    protocolOf(Listed as typeof Paxos, 3).initial(0),
+  );
 });
 
 test("the program that lesson 05b continues is the listing of lesson 05, without its letters", async () => {

@@ -1,13 +1,8 @@
 import { expect, it } from "vitest";
 import { milliseconds, minutes } from "../../../src/protocols/core/index.ts";
 import { bmcCommit } from "../../../src/api/scenarios.ts";
-import {
-  bmcDuel,
-  crash,
-  leaderCrash,
-  resolutions,
-  retryImmediately,
-} from "../../../src/course/scenarios/index.ts";
+import { bmcDuel, crash, leaderCrash, retryImmediately } from "../../../src/course/scenarios/index.ts";
+import { resolutions } from "../../../src/api/deprecated/scenarios/byzantine/resolutions.ts";
 import { bmcMeeting } from "../../../src/api/deprecated/scenarios/paxos/meeting.ts";
 import { naiveTwoPhaseCommit } from "../../../src/api/deprecated/scenarios/voting/naive.ts";
 import type { Run } from "../../../src/engine/sim/index.ts";

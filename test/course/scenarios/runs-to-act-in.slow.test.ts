@@ -14,17 +14,21 @@ import {
   lateYesScene,
   lostCoordinator,
   naiveBatching,
-  onlyDadarHasPrepared,
-  resolutionProtocol,
-  resolutions,
   smallQuorums,
   takeover,
   threeWards,
   twoBranches,
-  twoOrders,
   twoPayments,
   unheardVotes,
 } from "../../../src/course/scenarios/index.ts";
+import {
+  onlyDadarHasPrepared,
+  twoOrders,
+} from "../../../src/api/deprecated/scenarios/byzantine/lying-primary.ts";
+import {
+  resolutions,
+  resolutionProtocol,
+} from "../../../src/api/deprecated/scenarios/byzantine/resolutions.ts";
 import {
   askedAgain,
   successor,

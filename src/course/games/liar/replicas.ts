@@ -11,7 +11,7 @@ import {
 } from "../../../protocols/core/index.ts";
 import { Replica } from "../../listings/pbft-program.ts";
 import type { ListedPbft as V } from "../../listings/pbft-protocol.ts";
-import { World, type Envelope } from "../world.ts";
+import type { Envelope, World } from "../world.ts";
 
 export const names = ["Bandra", "Kurla", "Andheri", "Dadar", "Colaba"];
 

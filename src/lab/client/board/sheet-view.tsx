@@ -48,7 +48,9 @@ export function SheetView({ sheet, targets, values, room }: SheetViewProps) {
       sheet,
       values,
     });
-    const byWidth = room.width / (namesWidth + minColumnWidth * sheet.columns.length);
+    // A pile takes the room of one column, however much it grows.
+    const columns = sheet.columns.length - (sheet.pile ? sheet.pile.size - 1 : 0);
+    const byWidth = room.width / (namesWidth + minColumnWidth * columns);
     const scale = Math.max(
       1,
       Math.min(maxZoom, byWidth, (room.height - legendHeight) / heightOf(sceneIn(room.width))),

@@ -1,12 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { singleDecreePhrases } from "../../../../src/protocols/single-decree/index.ts";
+import { branchesModel, twoBranches } from "../../../../src/course/scenarios/index.ts";
 import {
-  branchesModel,
   lyingSuccessor,
   onlyDadarHasPrepared,
-  resolutions,
-  twoBranches,
-} from "../../../../src/course/scenarios/index.ts";
+} from "../../../../src/api/deprecated/scenarios/byzantine/lying-primary.ts";
+import { resolutions } from "../../../../src/api/deprecated/scenarios/byzantine/resolutions.ts";
 import {
   equivocatingProposer,
   lyingAcceptor,
@@ -21,7 +20,8 @@ import { counterexample } from "../../../../src/tools/verify/counterexample.ts";
 import { explore, type Model } from "../../../../src/engine/check/index.ts";
 import { milliseconds, type Phrasebook, type ProtocolTypes } from "../../../../src/protocols/core/index.ts";
 import { pbftAmongLiars } from "../../../../src/protocols/pbft/model.ts";
-import { pbftLabels, spaceTime } from "../../../../src/figures/index.ts";
+import { spaceTime } from "../../../../src/figures/index.ts";
+import { pbftLabels } from "../../../../src/api/deprecated/figures/labels.ts";
 import { equivocating } from "../../../../src/api/deprecated/protocols/byzantine.ts";
 import { pbftLies } from "../../../../src/protocols/pbft/lies.ts";
 import { extendsFrom } from "../../../../src/protocols/hotstuff/blocks.ts";

@@ -145,6 +145,15 @@ const legendBelow: Partial<Layout["legend"]> = {
 const [heading, top, bottom, left] = [44, 76, 100, 56];
 
 /**
+ * Several panels share a fixed height, so that all of them are on a laptop's screen together with the x axis, the legend and a
+ * cell's knobs. From the fifth on, they make the figure taller rather than become illegible.
+ */
+function panelHeight(count: number): number {
+  const [shared, min, max] = [424, 64, 230];
+  return Math.max(min, Math.min(max, Math.floor((shared - (count - 1) * heading) / count)));
+}
+
+/**
  * Lays out stacked panels with a shared x axis. Each title goes above its panel, where it fits on any screen.
  *
  * @param height - The height of each panel, in pixels.
@@ -152,7 +161,7 @@ const [heading, top, bottom, left] = [44, 76, 100, 56];
 export function panels(
   titles: readonly string[],
   yaxis: Partial<Layout["yaxis"]>,
-  height = 230,
+  height = panelHeight(titles.length),
 ): { readonly axes: readonly string[]; readonly layout: Partial<Layout> } {
   const all = titles.length * height + (titles.length - 1) * heading;
   const edges = titles.map((_, index) => {

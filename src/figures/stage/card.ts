@@ -119,30 +119,27 @@ export function layOutCard(picture: NodePicture, maxWidth: number, density: Dens
 
 /** @returns the drawing, and the x position of what the row's note points at. */
 export function drawCard(row: Row, { width, height }: Rect, density: Density, legend: Legend) {
-  const { picture, before, isUp, isYou, note, report } = row;
   const name = bareName(legend.lanes[row.lane]!);
-  const look = picture === null ? "unknown" : isUp ? (picture.isLeader ? "leader" : "") : "crashed";
+  const title = (y: number): string => fitted("bold", 10, y, name, 16, nameWidth - 8);
+  if ("report" in row) {
+    const { report } = row;
+    const source =
+      title(height / 2 - 2) + fitted("dim", 10, height / 2 + 14, `its ${report.word}`, 12.5, nameWidth - 10);
+    const votes = moved(nameWidth, 0, drawReport(report, width - nameWidth - padding, legend));
+    return { svg: box("outline unknown", width, height, 11) + source + votes, target: nameWidth / 2 };
+  }
+  const { picture, before, isUp, isYou, note } = row;
+  const look = isUp ? (picture.isLeader ? "leader" : "") : "crashed";
   // On a slide, the facts reach the far corner.
   const tab = density === "slide" ? 26 : width - 26;
   const outline =
     box(`outline ${look} ${isYou ? "yours" : ""}`, width, height, 11) +
     (isYou ? box("you-tab", 32, 14, 7, tab - 16, -6) + written("mid bold inverse", tab, 4.5, "you", 12) : "");
-  const title = (y: number): string => fitted("bold", 10, y, name, 16, nameWidth - 8);
-  if (report !== undefined) {
-    const source =
-      title(height / 2 - 2) + fitted("dim", 10, height / 2 + 14, `its ${report.word}`, 12.5, nameWidth - 10);
-    const votes = moved(nameWidth, 0, drawReport(report, width - nameWidth - padding, legend));
-    return { svg: outline + source + votes, target: nameWidth / 2 };
-  }
-  if (picture === null || height < 40) {
-    const remark = picture === null ? "you cannot see this" : isUp ? picture.role : "✕ down";
-    const lines =
-      height < 40
-        ? title(height / 2 + 5) + written("dim", nameWidth, height / 2 + 5, remark, 12.5)
-        : title(height / 2 - 2) + fitted("dim", 10, height / 2 + 14, remark, 12.5, width - 4);
-    return { svg: outline + lines, target: nameWidth / 2 };
-  }
   const role = isUp ? picture.role : "✕ down";
+  if (height < 40) {
+    const line = title(height / 2 + 5) + written("dim", nameWidth, height / 2 + 5, role, 12.5);
+    return { svg: outline + line, target: nameWidth / 2 };
+  }
   const layout = layOutCard(
     { ...picture, role: (picture.isLeader ? "★\u00a0" : "") + role },
     width,
@@ -154,7 +151,7 @@ export function drawCard(row: Row, { width, height }: Rect, density: Density, le
   const roleLines = layout.role.map((line, index) =>
     fitted(ink, 10, top + 15 + 12 * index, line, 12.5, nameWidth - 10),
   );
-  const isNewRole = isUp && role !== "" && role !== before!.role;
+  const isNewRole = isUp && role !== "" && role !== before.role;
   const roleMark = isNewRole
     ? group("fresh", [box("", nameWidth - 8, 12 * roleLines.length + 4, 4, 6, top + 3)])
     : "";
@@ -163,7 +160,7 @@ export function drawCard(row: Row, { width, height }: Rect, density: Density, le
     .flatMap((plate) => plate.cells.map((cell) => ({ cell, x: plate.x + cell.x + cell.width / 2 })))
     .findLast(({ cell }) => cell.fact[0] === note?.label);
   const plates = layout.plates.map((plate) => {
-    const old = before![plate.part].map((fact) => JSON.stringify(fact));
+    const old = before[plate.part].map((fact) => JSON.stringify(fact));
     const cells = plate.cells.map((cell) => {
       const mark = cell === blamed?.cell ? "blamed" : old.includes(JSON.stringify(cell.fact)) ? "" : "fresh";
       return moved(
@@ -189,8 +186,9 @@ export function drawCard(row: Row, { width, height }: Rect, density: Density, le
 }
 
 /** The same card in words. */
-export function describeCard({ picture, isUp, isYou, report }: Row): string {
-  if (picture === null) return report === undefined ? "you cannot see this" : describeReport(report);
+export function describeCard(row: Row): string {
+  if ("report" in row) return describeReport(row.report);
+  const { picture, isUp, isYou } = row;
   const plates = parts.map((part) => {
     const facts = picture[part].map(([label, glyph]) => `${label} ${describeGlyph(glyph)}`);
     return facts.length > 0 && `${captions[part]}: ${facts.join("; ")}`;

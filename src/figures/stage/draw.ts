@@ -54,7 +54,7 @@ export function drawFrame(frame: Frame, layout: StageLayout, places: Places): Dr
   });
   const all = rows.flatMap(({ items }) => items);
   const trays = rows.map(({ row, items }) => drawTray(layout.rows.get(row.lane)!, items));
-  const wires = layout.isNarrow ? [] : all.map((drawn) => drawWire(drawn, all, layout, frame));
+  const wires = layout.isNarrow ? [] : all.map((drawn) => drawWire(drawn, all, rows, frame));
   return { backdrop: [...trays, ...wires].join(""), rows };
 }
 
@@ -70,10 +70,10 @@ function drawTray({ card, tray, isBelow }: RowLayout, items: readonly DrawnItem[
 function drawWire(
   { item, rect }: DrawnItem,
   all: readonly DrawnItem[],
-  { rows }: StageLayout,
+  rows: readonly DrawnRow[],
   frame: Frame,
 ): string {
-  const card = rows.get(item.from ?? -1)?.card;
+  const card = rows.find(({ row }) => row.lane === item.from)?.card;
   if (card === undefined || item.from === item.lane || item.status !== "waiting") return "";
   const down = Math.sign(rect.y - card.y);
   const y = card.y + card.height / 2 + down * (card.height / 2 - 2);

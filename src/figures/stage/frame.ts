@@ -11,17 +11,23 @@ export interface Frame extends Legend {
 /** The names of the nodes by lane, and the values in the order of their colours and shapes. */
 export type Legend = Pick<Playback, "lanes" | "values">;
 
-export interface Row {
+export type Row = NodeRow | ReportRow;
+
+export interface NodeRow {
   readonly lane: number;
-  /** Null if the learner's node cannot see this one. */
-  readonly picture: NodePicture | null;
+  readonly picture: NodePicture;
   /** The picture from which changes are highlighted. */
-  readonly before: NodePicture | null;
+  readonly before: NodePicture;
   readonly isUp: boolean;
   readonly isYou: boolean;
   readonly note?: Note | undefined;
-  /** What a hidden node has told the learner's. */
-  readonly report?: Report | undefined;
+}
+
+/** In a local view, another node has a row only for what it has told the learner's. */
+interface ReportRow {
+  readonly lane: number;
+  readonly report: Report;
+  readonly note?: undefined;
 }
 
 /** A remark above a node's card. It points at the fact with the given label, or else at the node's name. */
@@ -84,10 +90,9 @@ export function rowsAt(
 ): readonly Row[] {
   const recent = moves.slice(Math.max(0, since), step);
   const reports = reportsIn(playback, moves.slice(0, step));
-  return playback.lanes.map((_, lane): Row => {
+  return playback.lanes.flatMap((_, lane): Row | [] => {
     const isYou = lane === playback.you;
-    if (playback.isFog && !isYou)
-      return { lane, picture: null, before: null, isUp: true, isYou, report: reports.get(lane) };
+    if (playback.isFog && !isYou) return reports.has(lane) ? { lane, report: reports.get(lane)! } : [];
     const card = cardAt(playback, moves, lane, step);
     const before = pictureOnCard(cardAt(playback, moves, lane, since));
     const notes = recent.flatMap((move, index) =>

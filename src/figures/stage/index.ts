@@ -6,6 +6,7 @@ export {
   type Frame,
   type Item,
   type Legend,
+  type NodeRow,
   faceOnMessage,
   fateIn,
   isBlank,

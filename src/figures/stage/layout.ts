@@ -10,14 +10,12 @@ import type { Density, Rect } from "./shapes.ts";
 /** What a row must have room for. */
 export interface RowPlan {
   readonly lane: number;
-  /** Every picture that the node shows in the run; none if it is hidden. */
+  /** Every picture that the node shows in the run; none if the row is for its report. */
   readonly pictures: readonly NodePicture[];
   /** The number of lines of items. */
   readonly lines: number;
   /** The width at which all of its messages are easy to read. */
   readonly itemWidth: number;
-  /** Whether the node is hidden, and reports its votes in a log. */
-  readonly hasReport?: boolean;
 }
 
 export interface Room {
@@ -52,19 +50,19 @@ export function planRows(playback: Playback, moves: readonly Move[]): readonly R
   const itemWidth = Math.max(0, ...letters.map((letter) => widthOfFace(faceOnMessage(letter), playback)));
   const updates = moves.flatMap((move) => move.cards ?? []);
   const reporters = new Set(moves.flatMap((move) => [...reportsIn(playback, [move]).keys()]));
-  return lanes.map((_, lane) => {
-    // Reports are what such a view is about, so the other hidden nodes shrink to strips.
-    if (reporters.size > 0 && lane !== you)
-      return { lane, pictures: [], lines: 0, itemWidth, hasReport: reporters.has(lane) };
+  return lanes.flatMap((_, lane) => {
+    if (isFog && lane !== you) return reporters.has(lane) ? { lane, pictures: [], lines: 0, itemWidth } : [];
     const shown = new Set([beginning[lane]!, ...updates.flatMap(([of, card]) => (of === lane ? card : []))]);
     const isActive = moves.some((move) => move.lane === lane || move.sends?.some(({ to }) => to === lane));
-    const pictures = isFog && lane !== you ? [] : [...shown].map((card) => pictureOnCard(cards[card]!));
+    const pictures = [...shown].map((card) => pictureOnCard(cards[card]!));
     return { lane, pictures, lines: isActive ? 1 : 0, itemWidth };
   });
 }
 
 export const noteHeight = 20;
 export const stripHeight = 30;
+
+export const isReport = ({ pictures }: RowPlan): boolean => pictures.length === 0;
 
 export const hasNoFacts = (pictures: readonly NodePicture[]): boolean =>
   pictures.every(({ disk, memory }) => disk.length + memory.length === 0);
@@ -86,27 +84,21 @@ function layOutRows(plans: readonly RowPlan[], room: Room, isDense: boolean, leg
   const { width } = room;
   const density = isDense ? "dense" : "roomy";
   const isNarrow = isNarrowRoom(room);
-  const isStacked = isNarrow && !hasFewColumns(room);
-  const narrowWidth = isStacked ? width : width - 6 - minPitch * room.columns!;
+  const isBelow = isNarrow && !hasFewColumns(room);
+  const narrowWidth = isBelow ? width : width - 6 - minPitch * room.columns!;
   const maxCardWidth = isNarrow ? narrowWidth : room.columns ? Math.min(400, width * 0.47) : width * 0.56;
   const sizes = plans.map((plan) => sizeOfCard(plan, maxCardWidth, density, legend));
   const cardWidth =
     isNarrow || room.columns ? maxCardWidth : Math.max(220, ...sizes.map((size) => size.width + 24));
   const lineHeight = isDense ? 60 : 66;
-  const rows = plans.map(({ pictures, lines, hasReport }, index) => {
-    const isBelow = isStacked && pictures.length > 0;
-    const minHeight = isDense || pictures.length === 0 ? 54 : 72;
+  const rows = plans.map((plan, index) => {
+    const { pictures, lines } = plan;
     const isStrip = lines === 0 && hasNoFacts(pictures);
-    const height = hasReport
-      ? reportHeight
-      : isStrip
-        ? stripHeight
-        : Math.max(minHeight, sizes[index]!.height);
-    const card = { width: isStacked && !isBelow && lines > 0 ? 112 : cardWidth, height };
+    const fullHeight = Math.max(isDense ? 54 : 72, sizes[index]!.height);
+    const height = isReport(plan) ? reportHeight : isStrip ? stripHeight : fullHeight;
     return {
-      isBelow,
       lines,
-      card,
+      card: { width: cardWidth, height },
       height: isBelow ? height + lines * lineHeight : Math.max(height, lines * lineHeight),
     };
   });
@@ -116,9 +108,9 @@ function layOutRows(plans: readonly RowPlan[], room: Room, isDense: boolean, leg
     Math.min(room.columns && !isNarrow ? 56 : noteHeight, Math.floor(spare / rows.length)),
   );
   let y = Math.min(0, 30 - gap);
-  const placed = rows.map(({ isBelow, lines, card, height }, index) => {
-    // A hidden node has no notes.
-    y += plans[index]!.pictures.length === 0 ? 4 : gap;
+  const placed = rows.map(({ lines, card, height }, index) => {
+    // A report has no notes.
+    y += isReport(plans[index]!) ? 4 : gap;
     const x = isBelow ? 0 : card.width + (isNarrow ? 6 : 14);
     const top = y + (isBelow ? card.height : (height - lines * lineHeight) / 2);
     const pitch = room.columns

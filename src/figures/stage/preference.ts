@@ -13,8 +13,6 @@ export function opensOnDiagram(playback: Playback, moves: readonly Move[]): bool
   if (playback.inFlight === undefined && !playback.isFog) return true;
   const isBroken =
     you === null && !isRiddle && situations[moves.at(-1)?.to ?? 0]!.ending?.verdict === "broken";
-  // In a local view, a node to which the learner has sent nothing is only a thin strip.
-  const receivers = moves.flatMap(({ sends = [] }) => sends.map(({ to }) => to));
-  const rows = playback.isFog ? new Set([you, ...receivers]).size : lanes.length;
-  return isCounterexample ?? isTimed ?? (isBroken || rows > maxRows || moves.length > maxSteps);
+  const isCrowded = !playback.isFog && lanes.length > maxRows;
+  return isCounterexample ?? isTimed ?? (isBroken || isCrowded || moves.length > maxSteps);
 }

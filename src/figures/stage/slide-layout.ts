@@ -3,6 +3,7 @@ import type { Item, Legend } from "./frame.ts";
 import { minLegibleWidth, widthOfFace } from "./item.ts";
 import {
   hasNoFacts,
+  isReport,
   noteHeight,
   sizeOfCard,
   stripHeight,
@@ -63,9 +64,9 @@ function demandOf({ lane, lines }: RowPlan, steps: readonly (readonly Item[])[],
 }
 
 /** Whether a card of this width shrinks neither its plates nor, with `fitted`, a line of text. */
-function isLegible({ pictures, hasReport }: RowPlan, width: number, legend: Legend): boolean {
-  if (hasReport) return width >= 400;
-  return pictures.every((picture) => {
+function isLegible(plan: RowPlan, width: number, legend: Legend): boolean {
+  if (isReport(plan)) return width >= 400;
+  return plan.pictures.every((picture) => {
     const { scale, plates } = layOutCard(picture, width, "slide", legend);
     const isSqueezed = plates.some(({ cells }) => cells.some(({ svg }) => svg.includes('font-size="10')));
     return scale >= minScaleOnSlide && !isSqueezed;
@@ -84,7 +85,7 @@ function arrange(
     const columns = Math.floor((room.width - cardWidth - spacing) / pitch);
     const isStrip = count === 0 && hasNoFacts(plan.pictures);
     const ownHeight = Math.max(54, sizeOfCard(plan, cardWidth, "slide", legend).height);
-    const cardHeight = plan.hasReport ? reportHeight : isStrip ? stripHeight : ownHeight;
+    const cardHeight = isReport(plan) ? reportHeight : isStrip ? stripHeight : ownHeight;
     return { lane: plan.lane, count, pitch, columns, cardHeight, lines: Math.min(1, count) };
   });
   type Row = (typeof rows)[number];

@@ -9,7 +9,7 @@ interface Message extends Item {
 
 /** The input of the step, what else has left the network in it, and the messages that are in flight afterwards. */
 export function itemsAt(playback: Playback, moves: readonly Move[], step: number): readonly Item[] {
-  if (playback.isFog) return rememberedAt(playback, moves, step);
+  if (playback.isFog) return localItemsAt(playback, moves, step);
   const { settled, inFlight } = follow(playback, moves.slice(0, step));
   // In a playback from an earlier release, any message from before this step may have arrived unrecorded.
   const known = inFlight.filter(
@@ -48,23 +48,10 @@ function follow(playback: Messages, moves: readonly Step[]) {
   return { settled, inFlight };
 }
 
-/** A node cannot see the network, so its view shows what it has sent and received since it started, the newest first. */
-function rememberedAt(playback: Playback, moves: readonly Move[], step: number): readonly Item[] {
-  const past = moves.slice(0, step);
-  const crash = past.findLastIndex(({ kind }) => kind === "crash");
-  return past
-    .flatMap((move, at): readonly Item[] => {
-      if (at <= crash) return [];
-      const input = inputOf(playback, move, at);
-      const sent = sentIn(playback, move, at).flatMap((one) =>
-        one.lane === one.from ? [] : { ...one, tag: "sent" },
-      );
-      if (at === step - 1)
-        return [...(input ? [{ ...input, status: "waiting" as const, tag: "just now" }] : []), ...sent];
-      const received = input?.kind === "message" ? [{ ...input, tag: "earlier" }] : [];
-      return [...received, ...sent].map((item) => ({ ...item, status: "past" }));
-    })
-    .toReversed();
+/** A node cannot see the network, so its view shows only the input of the step. Its card shows what it remembers of earlier ones. */
+function localItemsAt(playback: Playback, moves: readonly Move[], step: number): readonly Item[] {
+  const input = step > 0 && inputOf(playback, moves[step - 1]!, step - 1);
+  return input ? [{ ...input, status: "waiting", tag: "just now" }] : [];
 }
 
 function inputOf(playback: Messages, move: Step, at: number): Item | Message | undefined {

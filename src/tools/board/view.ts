@@ -11,6 +11,7 @@ import {
   layOutStage,
   minTarget,
   planRows,
+  type NodeRow,
   type Room,
   type StageLayout,
 } from "../../figures/stage/index.ts";
@@ -19,6 +20,7 @@ import { boardPlayback } from "./playback.ts";
 import type { BoardRun } from "./run.ts";
 
 export interface BoardView<V extends ProtocolTypes> extends Frame {
+  readonly rows: readonly NodeRow[];
   readonly items: readonly BoardItem<V>[];
   readonly playback: Playback;
   readonly moves: readonly Move[];
@@ -50,9 +52,9 @@ export function boardView<V extends ProtocolTypes>(
   }
   const played = moves.slice(run.model.startAfter?.length ?? 0);
   const busy = new Set([...items.values(), ...played].map(({ lane }) => lane));
-  const rows = rowsAt(playback, moves, moves.length, since).filter(
-    ({ lane, picture }) => busy.has(lane) || !isBlank(picture!),
-  );
+  const rows = rowsAt(playback, moves, moves.length, since)
+    .filter((row) => "picture" in row)
+    .filter(({ lane, picture }) => busy.has(lane) || !isBlank(picture));
   return {
     lanes: playback.lanes,
     values: playback.values,
@@ -71,7 +73,7 @@ export function disksIn<V extends ProtocolTypes>(
   { model }: BoardRun<V>,
   view: BoardView<V>,
 ): BoardView<V> | null {
-  const rows = view.rows.filter(({ picture }) => picture!.disk.length > 0);
+  const rows = view.rows.filter(({ picture }) => picture.disk.length > 0);
   if (rows.length === 0 || !model.crashes?.most) return null;
   const isPromise = ([, glyph]: DrawnFact): boolean => typeof glyph !== "string" && "badge" in glyph;
   const durable = ({ disk, memory }: NodePicture): NodePicture => ({
@@ -81,7 +83,7 @@ export function disksIn<V extends ProtocolTypes>(
   });
   return {
     ...view,
-    rows: rows.map((row) => ({ ...row, picture: durable(row.picture!), before: durable(row.before!) })),
+    rows: rows.map((row) => ({ ...row, picture: durable(row.picture), before: durable(row.before) })),
     items: view.items.filter(({ kind }) => kind === "crash"),
   };
 }
@@ -115,9 +117,9 @@ export function layOutBoard<V extends ProtocolTypes>(
   const rows = view.rows.map(({ lane, picture }) => {
     const items = view.items.filter((item) => item.lane === lane && !(isCompact && item.delay));
     const live = items.filter(({ isOffered, status }) => isOffered && status !== "stale");
-    const isIdle = items.length === 0 && (isCompact || picture!.role === "Byzantine");
+    const isIdle = items.length === 0 && (isCompact || picture.role === "Byzantine");
     // The cards beside a sheet show less than the playback has, and need no room for the rest.
-    const pictures = hasFewColumns(room) ? [picture!] : plans[lane]!.pictures;
+    const pictures = hasFewColumns(room) ? [picture] : plans[lane]!.pictures;
     return { ...plans[lane]!, pictures, lines: isIdle ? 0 : Math.max(1, Math.ceil(live.length / columns)) };
   });
   return layOutStage(

@@ -25,17 +25,21 @@ const moves = [
   { lane: 3, kind: "crash" },
 ] as unknown as Move[];
 
-test("a report appears in its sender's row once it has arrived, and is forgotten in a crash", () => {
-  const kurlaAt = (step: number) => describeCard(rowsAt(playback, moves, step)[1]!);
-  expect([0, 1, 3].map(kurlaAt)).toEqual([
-    "you cannot see this",
-    "its promise reported entry 2 pay 80 from 1:0, entry 4 pay 150 from 1:0",
-    "you cannot see this",
+test("a report gives its sender a row once it has arrived, and is forgotten in a crash", () => {
+  const shownAt = (step: number) => rowsAt(playback, moves, step).map((row) => [row.lane, describeCard(row)]);
+  expect([0, 1, 3].map(shownAt)).toEqual([
+    [[3, "you"]],
+    [
+      [1, "its promise reported entry 2 pay 80 from 1:0, entry 4 pay 150 from 1:0"],
+      [3, "you"],
+    ],
+    [[3, "you"]],
   ]);
 });
 
-test("a shorter report has the same columns, and the silent node has no tray", () => {
-  const svg = drawReport(rowsAt(playback, moves, 2)[2]!.report!, 300, playback);
+test("a shorter report has the same columns, and the silent node has no row", () => {
+  const [, colaba] = rowsAt(playback, moves, 2).filter((row) => "report" in row);
+  const svg = drawReport(colaba!.report, 300, playback);
   expect(svg.match(/slot \d|pay \d+|no vote/g)).toEqual([
     "slot 2",
     "pay 80",
@@ -44,5 +48,5 @@ test("a shorter report has the same columns, and the silent node has no tray", (
     "slot 4",
     "no vote",
   ]);
-  expect(planRows(playback, moves)[0]).toMatchObject({ lines: 0, hasReport: false });
+  expect(planRows(playback, moves).map(({ lane }) => lane)).toEqual([1, 2, 3]);
 });

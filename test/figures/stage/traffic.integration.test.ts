@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Playback } from "../../../src/figures/index.ts";
-import { itemsAt, opensOnDiagram, rowsAt } from "../../../src/figures/stage/index.ts";
+import { itemsAt, opensOnDiagram, planRows, rowsAt } from "../../../src/figures/stage/index.ts";
 import { counterexamplePlaybackOf, player } from "../../../src/figures/player/index.ts";
 import { committeeRun, steadyNetwork } from "../../../src/course/scenarios/index.ts";
 import { playIn } from "../../../src/tools/verify/index.ts";
@@ -72,11 +72,16 @@ test.each([
   expect(rowsAt(playback, moves, moves.length)[to]).toMatchObject({ isUp: false, note: { text } });
 });
 
-test("a game shows only the learner's card, and what that node has sent and received", () => {
+test("a game shows only the learner's card, and the message that has just arrived", () => {
   const { playback } = player(calm, { title: "", you: "Kurla", ask: [{ on: { kind: "accept" } }] });
   const seen = playback.situations.find((situation) => situation.seen)!.seen!;
-  expect(rowsAt(seen, movesOf(seen), 2).map(({ picture }) => picture !== null)).toEqual([false, true, false]);
-  expect(shownAt(seen)).toEqual(["accept at 1: just now", "promise at 0: sent", "prepare at 1: earlier"]);
+  expect(rowsAt(seen, movesOf(seen), 2)).toMatchObject([{ lane: 1, isYou: true }]);
+  expect(planRows(seen, movesOf(seen))).toMatchObject([{ lane: 1, lines: 1 }]);
+  expect([0, 1, 2].map((step) => shownAt(seen, step))).toEqual([
+    [],
+    ["prepare at 1: just now"],
+    ["accept at 1: just now"],
+  ]);
 });
 
 test("the diagram comes first for a counterexample and for more than five nodes", () => {
@@ -110,6 +115,6 @@ test("a playback from an earlier release opens on the diagram, and leaves no del
 test("a game does not show how many replies make a quorum", () => {
   const { playback } = player(calm, { title: "", you: "Bandra", ask: [{ on: { kind: "promise" }, nth: 2 }] });
   const seen = playback.situations.find((situation) => situation.seen)!.seen!;
-  const [own] = rowsAt(seen, movesOf(seen), movesOf(seen).length);
-  expect(own!.picture!.memory).toContainEqual(["promises", { tally: [{ name: "Bandra" }] }]);
+  const [own] = rowsAt(seen, movesOf(seen), movesOf(seen).length).filter((row) => "picture" in row);
+  expect(own!.picture.memory).toContainEqual(["promises", { tally: [{ name: "Bandra" }] }]);
 });

@@ -79,16 +79,11 @@ const zooms = [1.3, 1.15, 1];
 export function RunPicture({ size, playback, moves, step, stage, answered, reveal }: RunPictureProps) {
   const fitted = useMemo(() => {
     if (stage === null) return null;
-    const plans = planRows(playback, moves).filter(({ lane }) =>
-      stage.frame.rows.some((row) => row.lane === lane),
-    );
-    // What a node has sent matters less than what it has received.
-    const withoutSent = plans.map((plan) => (plan.pictures.length === 0 ? { ...plan, lines: 0 } : plan));
-    const tries = [...zooms.map((zoom) => ({ zoom, rows: plans })), { zoom: 1, rows: withoutSent }];
+    const plans = planRows(playback, moves);
     let best;
-    for (const { zoom, rows } of tries) {
+    for (const zoom of zooms) {
       const room = { width: size.width / zoom, height: size.height / zoom };
-      const layout = layOutSlide(rows, stage.steps, room, playback);
+      const layout = layOutSlide(plans, stage.steps, room, playback);
       if (layout && layout.omitted < (best?.layout.omitted ?? Infinity)) best = { layout, zoom };
       if (best?.layout.omitted === 0) break;
     }

@@ -12,6 +12,15 @@ export function useKeyboard({ playback, step, moves, choices, isPlaying, go }: P
   const usedBy = useRef<"key" | "pointer" | null>(null);
   const root = (): ShadowRoot | undefined => text.current?.getRootNode() as ShadowRoot | undefined;
   const hadFocus = (root()?.activeElement ?? null) !== null;
+  // An answer reveals the other nodes, and taking it back hides them, either of which moves the controls.
+  useLayoutEffect(() => {
+    if (usedBy.current === null) return;
+    // By the next frame, a new picture has measured its width and has its height.
+    requestAnimationFrame(() => {
+      for (const part of [text.current?.parentElement, text.current])
+        part?.scrollIntoView({ block: "nearest" });
+    });
+  }, [playback]);
   // A layout effect restores the focus before the next key event arrives.
   useLayoutEffect(() => {
     const isLost = (usedBy.current !== null || hadFocus) && root()?.activeElement === null;

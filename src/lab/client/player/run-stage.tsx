@@ -36,7 +36,10 @@ export function RunStage({
   }, [playback, moves, width, hasOnlyCards]);
   const frame = useMemo(() => {
     const rows = rowsAt(playback, moves, step).map((row) =>
-      row.lane === reveal?.lane && step > reveal.step && (step === reveal.step + 1 || !row.note)
+      "picture" in row &&
+      row.lane === reveal?.lane &&
+      step > reveal.step &&
+      (step === reveal.step + 1 || !row.note)
         ? { ...row, note: { tone: "insight" as const, text: `step ${reveal.step + 1}: ${reveal.label}` } }
         : row,
     );
@@ -45,7 +48,9 @@ export function RunStage({
   return (
     <div class="nodes" ref={host}>
       {layout && <Stage frame={frame} layout={layout} step={step} />}
-      {playback.others > 0 && <p class="soft">and {formatCount(playback.others, "more node")}</p>}
+      {playback.others > 0 && (hasOnlyCards || !playback.isFog) && (
+        <p class="soft">and {formatCount(playback.others, "more node")}</p>
+      )}
     </div>
   );
 }

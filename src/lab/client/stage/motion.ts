@@ -24,11 +24,9 @@ export function animate(stage: HTMLElement, { rows }: Drawing, before: Frame | n
     .entries()) {
     const { key, from, delay = 0 } = drawn.item;
     const isNew = !before.items.some((item) => item.key === key);
-    const poses = posesOf(
-      drawn,
-      row,
-      isNew ? (rows.find((other) => other.row.lane === from) ?? row).card : null,
-    );
+    // In a local view, the sender may have no row.
+    const sender = rows.find((other) => other.row.lane === (from ?? row.row.lane));
+    const poses = posesOf(drawn, row, isNew ? sender?.card : undefined);
     if (poses.length < 2) continue;
     const keyframes = poses.map((pose) => ({ easing: "ease-in-out", ...pose }));
     const timing = {
@@ -44,7 +42,7 @@ export function animate(stage: HTMLElement, { rows }: Drawing, before: Frame | n
 function posesOf(
   { item, rect }: DrawnItem,
   { card, target }: DrawnRow,
-  sender: Rect | null,
+  sender: Rect | undefined,
 ): readonly Keyframe[] {
   const at = (x: number, { y, height }: Rect, scale: number, opacity: number): Keyframe => ({
     transform: `translate(${x - rect.x - rect.width / 2}px, ${y + height / 2 - rect.y - rect.height / 2}px) scale(${scale})`,

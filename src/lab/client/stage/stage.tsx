@@ -28,9 +28,7 @@ export function Stage<Shown extends Item>({ frame, layout, step, zoom = 1, onTap
   const stage = useRef<HTMLDivElement>(null);
   const places = useRef<Places>(new Map());
   const drawing = useMemo(() => {
-    // A local view lists its messages by age instead.
-    const isLocal = frame.rows.some(({ picture }) => picture === null);
-    places.current = placeItems(frame.items, layout, isLocal ? new Map() : places.current);
+    places.current = placeItems(frame.items, layout, places.current);
     return drawFrame(frame, layout, places.current);
   }, [frame, layout]);
   const last = useRef({ step, frame });

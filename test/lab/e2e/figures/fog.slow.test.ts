@@ -81,20 +81,26 @@ describe(
           for (const name of [game.votes ? "Sheet" : "Stage", "Diagram"]) {
             const button = player.getByRole("button", { name, exact: true });
             if (await button.isVisible()) await button.dispatchEvent("click");
-            const states = await player.locator(".node > .spoken").allTextContents();
-            // A hidden node's row may repeat what that node has told the learner's, up to the message in question.
+            const rows = await player.locator(".node").evaluateAll((nodes) =>
+              nodes.map((node) => ({
+                name: node.ariaLabel,
+                state: node.querySelector(".spoken")!.textContent,
+              })),
+            );
+            // Another node has a row only to repeat what it has told the learner's, up to the message in question.
             const asked = game.situations[moves.at(-1)?.to ?? 0]!.moves;
             const heard = new Set(
               [...moves, ...asked].flatMap(({ lane, hears }) =>
-                lane === game.you ? (hears?.from ?? []) : [],
+                lane === game.you ? (game.lanes[hears?.from ?? -1] ?? []) : [],
               ),
             );
-            const others = states.filter(
-              (state, lane) =>
-                !/^you(\.|$)/.test(state) && !(heard.has(lane) && state.startsWith("its promise reported")),
+            const others = rows.filter(
+              ({ name, state }) =>
+                name !== game.lanes[game.you!] &&
+                !(heard.has(name!) && state.startsWith("its promise reported")),
             );
-            // The sheet and the diagram come without the cards of hidden nodes.
-            expect(new Set(others), cell).toEqual(new Set(name === "Stage" ? ["you cannot see this"] : []));
+            expect(others, cell).toEqual([]);
+            if (name === "Stage") expect(await player.locator(".item").all(), cell).toHaveLength(1);
             const seen = `${await player.textContent()} ${await player.ariaSnapshot()}`;
             for (const secret of secretsOf(game, moves)) expect(seen, cell).not.toContain(secret);
           }
@@ -104,5 +110,35 @@ describe(
         await player.locator(".ending").waitFor();
       }
     });
+
+    test.each([
+      { width: 1366, height: 768 },
+      { width: 390, height: 844 },
+    ])(
+      "the controls stay in view when the other nodes appear and disappear, at $width×$height",
+      async (viewport) => {
+        const [, game] = (await gamesIn("08-fast-paxos.ipynb")).find(([, { votes }]) => !votes)!;
+        const file = join(folder, "tall.html");
+        const text = '<p style="height: 200vh"></p>';
+        await writeFile(file, `<!doctype html><meta charset="utf-8">${text}${playbackHtml(game)}${text}`);
+        const tab = await browser.newPage({ viewport, reducedMotion: "reduce" });
+        await tab.goto(pathToFileURL(file).href);
+        const player = tab.locator("section.player");
+        const isInView = async (selector: string): Promise<boolean> => {
+          const { y, height } = (await player.locator(selector).boundingBox())!;
+          return y >= 0 && y + height <= viewport.height;
+        };
+        await player.locator(".node").waitFor();
+        await player.evaluate((element) => element.scrollIntoView({ block: "end" }));
+        await player.locator(".choices button").first().click();
+        await expect.poll(() => player.locator(".node").count()).toBe(game.lanes.length);
+        await expect.poll(() => isInView(".turn")).toBe(true);
+        await player.locator(".turn").evaluate((element) => element.scrollIntoView({ block: "start" }));
+        await player.getByRole("button", { name: "Choose again" }).click();
+        await expect.poll(() => player.locator(".node").count()).toBe(1);
+        await expect.poll(() => Promise.all([".stage", ".turn"].map(isInView))).toEqual([true, true]);
+        await tab.close();
+      },
+    );
   },
 );

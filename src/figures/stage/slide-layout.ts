@@ -90,16 +90,13 @@ function arrange(
   });
   type Row = (typeof rows)[number];
   const omittedIn = ({ count, columns, lines }: Row): number => Math.max(0, count - columns * lines);
-  // The only tray may spread beside the other cards.
-  const isAlone = rows.filter(({ count }) => count > 0).length === 1;
-  const heightOf = ({ cardHeight, lines }: Row): number =>
-    Math.max(cardHeight + 3, isAlone ? 0 : lines * lineHeight);
+  const heightOf = ({ cardHeight, lines }: Row): number => Math.max(cardHeight + 3, lines * lineHeight);
   const total = (measure: (row: Row) => number): number => rows.reduce((sum, row) => sum + measure(row), 0);
   // Further lines go to the fullest tray, for as long as there is room.
   for (;;) {
     const spare = room.height - total(heightOf);
     const [fullest] = rows
-      .filter((row) => omittedIn(row) > 0 && (row.lines + 1) * lineHeight < room.height)
+      .filter((row) => omittedIn(row) > 0)
       .filter((row) => heightOf({ ...row, lines: row.lines + 1 }) - heightOf(row) <= spare)
       .toSorted((a, b) => omittedIn(b) - omittedIn(a));
     if (fullest === undefined) break;
@@ -116,7 +113,6 @@ function arrange(
 function placed({ cardWidth, rows, height }: ReturnType<typeof arrange>, room: Room): StageLayout {
   const gap = Math.min(noteHeight, Math.floor((room.height - height) / rows.length));
   const x = cardWidth + spacing;
-  const total = Math.max(height + gap * rows.length, ...rows.map(({ lines }) => lines * lineHeight));
   let bottom = 0;
   const layouts = rows.map(({ lane, pitch, columns, lines, cardHeight, height: rowHeight }) => {
     bottom += gap + rowHeight;
@@ -124,13 +120,12 @@ function placed({ cardWidth, rows, height }: ReturnType<typeof arrange>, room: R
     const card = { x: 0, y: middle - cardHeight / 2, width: cardWidth, height: cardHeight };
     const width = Math.min(room.width - x, 1.3 * pitch * columns);
     const trayHeight = lines * lineHeight;
-    const y = Math.max(0, Math.min(middle - trayHeight / 2, total - trayHeight));
-    const tray = { x, y, width, height: trayHeight };
+    const tray = { x, y: middle - trayHeight / 2, width, height: trayHeight };
     return [lane, { card, tray, isBelow: false, columns, lines }] as const;
   });
   return {
     width: room.width,
-    height: total,
+    height: bottom,
     rows: new Map(layouts),
     isNarrow: false,
     density: "slide",

@@ -115,6 +115,6 @@ test("a playback from an earlier release opens on the diagram, and leaves no del
 test("a game does not show how many replies make a quorum", () => {
   const { playback } = player(calm, { title: "", you: "Bandra", ask: [{ on: { kind: "promise" }, nth: 2 }] });
   const seen = playback.situations.find((situation) => situation.seen)!.seen!;
-  const [own] = rowsAt(seen, movesOf(seen), movesOf(seen).length).filter((row) => "picture" in row);
+  const own = rowsAt(seen, movesOf(seen), movesOf(seen).length).find((row) => "picture" in row);
   expect(own!.picture.memory).toContainEqual(["promises", { tally: [{ name: "Bandra" }] }]);
 });

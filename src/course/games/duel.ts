@@ -59,7 +59,7 @@ export const duelRounds: readonly DuelRound[] = [
     rules: { retry: doubling, maxDelay },
     moral: {
       headline: "Nobody can win this round",
-      text: "The wait outgrew your limit, so the accept had to arrive first. A wait that doubles outgrows any limit.",
+      text: "The last wait was longer than your limit, so the accept had to arrive first. A wait that doubles outgrows any limit.",
     },
   },
   {
@@ -139,8 +139,8 @@ function movesIn(run: DuelRun): readonly Move[] {
   const label = `Wait ${inMs(until - run.now)} ms for ${names[node]} to retry`;
   const column = first + deliveries.length;
   return [
-    ...deliveries,
     { id: "wait", label, row: null, column, run: next, caption: describeWait(run, next) },
+    ...deliveries,
   ];
 }
 

@@ -1,5 +1,5 @@
 /** The liar's taps. A tap on a box gives its replica whatever the liar can send for that replica's next step there. */
-import { isAt, type PbftOffer, type PbftSheet } from "../../../figures/sheet/index.ts";
+import { distinct, isAt, type PbftOffer, type PbftSheet } from "../../../figures/sheet/index.ts";
 import { dataKey, type NodeId, type PbftAct, type PbftVote } from "../../../protocols/core/index.ts";
 import type { Ending, Position } from "../game.ts";
 import { World } from "../world.ts";
@@ -72,6 +72,13 @@ const withCommits = (world: Replicas, setting: Setting): Replicas =>
     return isWaiting ? collect(before, setting, node, "commit", vote) : before;
   }, world);
 
+/** All that matters of a replica. Which votes it has counted does not, because a tap delivers them all again. */
+function recordOf(world: Replicas, node: NodeId): unknown {
+  const said = saidBy(world, node);
+  const executed = executionsIn(world).find((one) => one.node === node);
+  return [distinct(said.map(dataKey)).toSorted(), said.findLast(isVote) ?? null, executed ?? null];
+}
+
 export function startOf(setting: Setting, caption: string): Position {
   const { n, columns, struck = [], opening, endingOf } = setting;
   const weakened = guards.map((letter) => ({
@@ -100,9 +107,8 @@ export function startOf(setting: Setting, caption: string): Position {
         return step === null ? [] : { row, vote, step };
       }),
     );
-    const said = correctIn(setting).map((node) => [...new Set(saidBy(world, node).map(dataKey))].sort());
     return {
-      key: dataKey([world.states, said, ending?.kind ?? null]),
+      key: dataKey([correctIn(setting).map((node) => recordOf(world, node)), ending?.kind ?? null]),
       sheet: () => withOffers(sheetOf(world, setting, columns), columns, attempts, refusal),
       caption: words,
       isRefusal: refusal !== undefined,

@@ -42,6 +42,13 @@ describe.each([
       expect([...new Set(redMarksIn(position))]).toEqual(redMarks);
   });
 
+  test("loses nothing by merging the positions that have the same key", () => {
+    const futureOf = ({ taps }: Position) => taps.map((tap) => `${tap.label} ${tap.next().key}`).join();
+    const futures = new Map(positions.map((position) => [position.key, futureOf(position)]));
+    for (const next of positions.flatMap(({ taps }) => taps.map((tap) => tap.next())))
+      expect(futureOf(next)).toBe(futures.get(next.key));
+  });
+
   test("finds a tap in exactly the boxes that show one", () => {
     for (const position of positions.filter(({ ending }) => ending === undefined)) {
       const shown = columnsIn(position).flatMap(({ boxes }, column) =>

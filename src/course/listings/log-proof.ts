@@ -60,7 +60,9 @@ export function inEachSlot(property: Property<ListedPaxos>): Property<V, Slots> 
           return after;
         },
       );
-      return { ...slots, memories, problem };
+      // The checker validates every new memory in full, and most events teach a property nothing.
+      const isSame = memories.every((memory, slot) => memory === slots.memories[slot]);
+      return isSame ? slots : { ...slots, memories, problem };
     },
     violation: ({ problem }) => problem,
   };

@@ -12,6 +12,7 @@ export {
   compareData,
   copyOf,
   dataKey,
+  fieldOf,
   formatData,
   formatThrown,
   largestField,

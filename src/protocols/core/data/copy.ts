@@ -1,6 +1,6 @@
 /** Copies any data, and normalises it: `undefined` fields are dropped, and -0 becomes 0. */
 import { isSparseArray } from "../sparse-array.ts";
-import { classOf, isObject, isPlainObject, maxDepth, type Fields } from "./kinds.ts";
+import { classOf, fieldOf, isObject, isPlainObject, maxDepth, type Fields } from "./kinds.ts";
 
 /**
  * A deep copy that later changes to `data` do not affect. Instances of classes other than `Map` and `Set` are shared,
@@ -58,7 +58,7 @@ function copyFields(data: Fields, earlier: Fields | undefined, depth: number): F
   const result = emptyLike(data);
   let isEqual = earlier !== undefined;
   for (const key in data) {
-    let value = data[key];
+    let value = fieldOf(data, key);
     if (value === undefined) continue;
     if (isObject(value)) value = copy(value, earlier?.[key], depth);
     else if (value === 0) value = 0;
@@ -106,7 +106,7 @@ function normaliseArray(items: unknown[], earlier: unknown[] | undefined, depth:
 function normaliseFields(data: Fields, earlier: Fields | undefined, depth: number): Fields {
   let result = data;
   for (const key in data) {
-    const value = data[key];
+    const value = fieldOf(data, key);
     let normal: unknown;
     if (isObject(value)) {
       const old = earlier?.[key];

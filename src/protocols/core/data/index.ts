@@ -17,6 +17,6 @@ export { copyOf, normalised } from "./copy.ts";
 export { compareData, dataKey, orderedKey, sameData } from "./equality.ts";
 export { formatData, formatThrown, formatValue } from "./format.ts";
 export { frozenCopy, hashOf, mix, reversedCopy, sealed, unfrozenCopy } from "./interning.ts";
-export { classOf, isFrozenCopy, isObject, isPlainObject, typesKey } from "./kinds.ts";
+export { classOf, fieldOf, isFrozenCopy, isObject, isPlainObject, typesKey } from "./kinds.ts";
 export { PlainDataError, requirePlainData, undefinedFieldIn } from "./plain.ts";
 export { largestField, sizeOf } from "./size.ts";

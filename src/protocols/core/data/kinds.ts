@@ -10,6 +10,12 @@ export const maxDepth = 1_000;
 
 export const isObject = (data: unknown): data is Fields => typeof data === "object" && data !== null;
 
+/**
+ * `data[key]`, for a for-in loop over records that may have numbers as keys, such as slots. V8 learns only from those keys when such a
+ * loop reads `data[key]` itself, so it compiles the loop for them and discards the code at the next name, thousands of times over.
+ */
+export const fieldOf = (data: object, key: string): unknown => (data as Fields)[key];
+
 /** Whether an object is neither an array nor an instance of a class. */
 export const isPlainObject = (data: object): boolean =>
   data.constructor === Object || (!Array.isArray(data) && classOf(data) === null);

@@ -1,5 +1,5 @@
 /** Estimates the size of data as JSON. A part that appears twice counts twice, as it would on a disk or a network. */
-import { classOf, isObject, maxDepth, type Fields } from "./kinds.ts";
+import { classOf, fieldOf, isObject, maxDepth, type Fields } from "./kinds.ts";
 
 /** Smaller objects are measured again, which is cheaper than remembering them. */
 const minRemembered = 512;
@@ -19,8 +19,9 @@ export function sizeOf(data: unknown, known: WeakMap<object, number>, depth = 0)
     for (const item of data) if (Number.isNaN((size += sizeOf(item, known, depth + 1) + 1))) return NaN;
   } else {
     for (const key in data) {
-      if (data[key] === undefined) continue;
-      if (Number.isNaN((size += key.length + 4 + sizeOf(data[key], known, depth + 1)))) return NaN;
+      const value = fieldOf(data, key);
+      if (value === undefined) continue;
+      if (Number.isNaN((size += key.length + 4 + sizeOf(value, known, depth + 1)))) return NaN;
     }
   }
   if (size >= minRemembered) known.set(data, size);

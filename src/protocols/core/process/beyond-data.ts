@@ -1,4 +1,4 @@
-import { dataKey, isObject } from "../data/index.ts";
+import { dataKey, fieldOf, isObject } from "../data/index.ts";
 import type { Fields } from "./fields.ts";
 
 /** What a copy of an instance's fields loses. Instances that agree in this and in their state behave alike, unless they have hidden state. */
@@ -25,7 +25,7 @@ export function beyondData(fields: Fields, copy: Fields, constants: Map<object, 
     if (known !== undefined) return void (sharing += ` ${count}=${known}`);
     numbers.set(part, count);
     if (!isCollection(part))
-      for (const key in part) visit(part[key], (other as Fields | null | undefined)?.[key]);
+      for (const key in part) visit(fieldOf(part, key), (other as Fields | null | undefined)?.[key]);
     else {
       const others = isCollection(other) ? other : undefined;
       for (const [key, value] of part.entries()) {

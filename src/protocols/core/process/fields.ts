@@ -62,8 +62,10 @@ const orderOf = (name: string, order: Order): Order =>
 function withNotes(data: Fields, notes: readonly Note[]): Fields {
   // An array has to be reached by its indices before it turns into a collection, so the longest paths come first.
   const sorted = notes.toSorted((a, b) => b.length - a.length || compareData(a, b));
-  const [types, { [typesKey]: before, ...others }] = [JSON.stringify(sorted), data];
-  return types === before ? data : notes.length === 0 ? others : { ...others, [typesKey]: types };
+  const types = JSON.stringify(sorted);
+  if (types === data[typesKey]) return data;
+  const { [typesKey]: _, ...others } = data;
+  return notes.length === 0 ? others : { ...others, [typesKey]: types };
 }
 
 function hasEntries(collection: Set<unknown>, entries: unknown): boolean {
@@ -161,7 +163,7 @@ function flatCopy(
   const types = new Map<unknown, Collection>();
   flatten(copy, order, types);
   if (type !== null && order === "sorted") (copy as unknown[]).sort(compareEntries);
-  if (types.size > 0) notes.push(...notesOn(copy, [name], types));
+  if (types.size > 0) addNotes(copy, [name], types, notes);
   return copy;
 }
 
@@ -179,14 +181,22 @@ function flatten(data: unknown, order: Order, types: Map<unknown, Collection>): 
   }
 }
 
-const notesOn = (
+/** @param path leads to the data, and is as it was when this returns. */
+function addNotes(
   data: unknown,
-  path: readonly (string | number)[],
+  path: (string | number)[],
   types: Map<unknown, Collection>,
-): Note[] => [
-  ...(types.has(data) ? [[types.get(data)!, ...path] as const] : []),
-  ...[...keysIn(data)].flatMap((key) => notesOn((data as Fields)[key], [...path, key], types)),
-];
+  notes: Note[],
+): void {
+  if (types.has(data)) notes.push([types.get(data)!, ...path]);
+  for (const key of keysIn(data)) {
+    const part = (data as Fields)[key];
+    if (!isObject(part)) continue;
+    path.push(key);
+    addNotes(part, path, types, notes);
+    path.pop();
+  }
+}
 
 /** The keys under which a copy has parts of its own. */
 function keysIn(data: unknown): Iterable<string | number> {

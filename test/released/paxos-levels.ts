@@ -1,4 +1,5 @@
 // The models of levels 3 to 7 in release 509acf58, in which learners have saved their games.
+import { withEffects } from "../../src/protocols/core/index.ts";
 import {
   acceptorRole,
   proposerRole,
@@ -6,7 +7,7 @@ import {
   type Roles,
   type SingleDecree,
 } from "../../src/protocols/single-decree/index.ts";
-import { afterOpening, withEffects, type OpeningMove, type Puzzle } from "../../src/course/levels/puzzle.ts";
+import { afterOpening, type OpeningMove, type Puzzle } from "../../src/course/levels/puzzle.ts";
 
 type V = SingleDecree<string>;
 

@@ -1,12 +1,5 @@
 import type { Model } from "../../engine/check/index.ts";
-import type {
-  Effect,
-  NodeId,
-  Protocol,
-  ProtocolTypes,
-  Script,
-  StateMachine,
-} from "../../protocols/core/index.ts";
+import type { NodeId, ProtocolTypes, Script, StateMachine } from "../../protocols/core/index.ts";
 import { kindOf } from "../../figures/index.ts";
 import { choicesIn, deliver, runOf, take, type SheetBallots } from "../../tools/board/index.ts";
 
@@ -63,18 +56,6 @@ export function movesOf<V extends ProtocolTypes>(
     return move;
   });
 }
-
-/** A protocol whose effects are each replaced by any number of others. */
-export const withEffects = <V extends ProtocolTypes>(
-  protocol: Protocol<V>,
-  change: (effect: Effect<V>) => readonly Effect<V>[],
-): Protocol<V> => ({
-  ...protocol,
-  step(...input) {
-    const { state, effects } = protocol.step(...input);
-    return { state, effects: effects.flatMap(change) };
-  },
-});
 
 /** The levels with a log are about its entries, so their state machine needs no state. */
 export const service: StateMachine<null, string, string> = {

@@ -1,6 +1,6 @@
-import { nodes } from "../../protocols/core/index.ts";
+import { nodes, withEffects } from "../../protocols/core/index.ts";
 import { electionMeters } from "../../protocols/raft/index.ts";
-import { withEffects, type Puzzle } from "./puzzle.ts";
+import type { Puzzle } from "./puzzle.ts";
 import { disk, modelOf, raftWith } from "./raft-model.ts";
 
 const [bandra, kurla] = [0, 1];

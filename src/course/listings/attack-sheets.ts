@@ -52,12 +52,13 @@ export function logSheetsOf(
   { names, events }: Trace,
   steps: readonly Span[],
   lens: LogSheetLens<unknown, unknown>,
-): StoredSheets {
+): { readonly sheets: StoredSheets; readonly values: readonly string[] } {
   const whole = readLog({ names, events }, lens);
   const rest = whole.sheet.slots!.find(({ isRest }) => isRest)!.number;
   const places = whole.places.filter(({ slot }) => slot < Math.max(1, rest));
   const sheetAfter = (span: Span): Sheet => logSheetAfter({ names, events }, span, lens, places);
-  return storedSheets([{ from: 0, to: 0 }, ...steps].map(sheetAfter).map(withoutForecasts));
+  const sheets = storedSheets([{ from: 0, to: 0 }, ...steps].map(sheetAfter).map(withoutForecasts));
+  return { sheets, values: whole.values };
 }
 
 export function pbftSheetsOf(

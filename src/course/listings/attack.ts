@@ -2,7 +2,13 @@
 import { muted, type Model } from "../../engine/check/index.ts";
 import { originOf, problemIn, tell, type StepTaken } from "../../engine/sim/index.ts";
 import { isFaultyState } from "../../protocols/byzantine/index.ts";
-import { sameData, type Property, type ProtocolTypes, type Script } from "../../protocols/core/index.ts";
+import {
+  sameData,
+  withEffects,
+  type Property,
+  type ProtocolTypes,
+  type Script,
+} from "../../protocols/core/index.ts";
 import { capitalise, formatList } from "../../text/index.ts";
 import {
   type Move,
@@ -15,7 +21,7 @@ import {
   pictureIn,
 } from "../../figures/index.ts";
 import { counterexamplePlaybackOf } from "../../figures/player/index.ts";
-import { distinct, readLog } from "../../figures/sheet/index.ts";
+import { distinct } from "../../figures/sheet/index.ts";
 import { playIn } from "../../tools/verify/index.ts";
 import { logSheetsOf, pbftSheetsOf, sheetsOf } from "./attack-sheets.ts";
 import type { ClassSource, ProcessClass } from "./class-source.ts";
@@ -81,7 +87,10 @@ export function playbackOfAttack(attack: Attack): Playback | null {
     listing: { ...listing, sheets },
   });
   if (sheet) return onSheets(sheetsOf(trace, spans, sheet), playback.values);
-  if (logSheet) return onSheets(logSheetsOf(trace, spans, logSheet), readLog(trace, logSheet).values);
+  if (logSheet) {
+    const { sheets, values } = logSheetsOf(trace, spans, logSheet);
+    return onSheets(sheets, values);
+  }
   if (pbftSheet === undefined) return { ...withoutIdleMessages(playback), listing };
   const sheets = pbftSheetsOf({ ...trace, liars }, spans, pbftSheet);
   return onSheets(sheets, distinct(sheets.columns.flatMap(({ proposed }) => proposed)));
@@ -89,15 +98,12 @@ export function playbackOfAttack(attack: Attack): Playback | null {
 
 /** A liar sends everything that it can, and the narration should mention only what arrives. */
 function withoutUnusedLies(model: Model<V>, script: Script<V>): Model<V> {
-  const { protocol } = model;
-  const step: typeof protocol.step = (before, input, context) => {
-    const { state, effects } = protocol.step(before, input, context);
-    if (!isFaultyState(state)) return { state, effects };
-    const arrives = (effect: (typeof effects)[number]): boolean =>
-      script.some((action) => sameData(action, { ...effect, kind: "deliver", from: context.self }));
-    return { state, effects: effects.filter(arrives) };
-  };
-  return { ...model, protocol: { ...protocol, step } };
+  const protocol = withEffects(model.protocol, (effect, from, state) =>
+    !isFaultyState(state) || script.some((action) => sameData(action, { ...effect, kind: "deliver", from }))
+      ? [effect]
+      : [],
+  );
+  return { ...model, protocol };
 }
 
 /** The title already says how the run ends. */

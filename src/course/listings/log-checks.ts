@@ -3,6 +3,7 @@ import type { Model } from "../../engine/check/index.ts";
 import {
   formatBallot,
   nodes,
+  withEffects,
   type Effect,
   type NodeId,
   type Property,
@@ -31,10 +32,9 @@ import { noRival } from "./no-rival.ts";
 import { asProperties, quorumsIntersect } from "./paxos-checks.ts";
 import { acceptorSteps, oneValueInABallot, proposerSteps, type Rules } from "./paxos-proof.ts";
 import type { Message } from "./rehearsal.ts";
-import { sizes, wardNames, type Checks, type ScriptedRun } from "./subject.ts";
+import { sizes, wardNames, type Checks, type Request, type ScriptedRun } from "./subject.ts";
 
 type V = ProtocolTypes;
-type Request = NonNullable<Model<V>["requests"]>[number];
 
 const [bandra, kurla, andheri, dadar, colaba] = [0, 1, 2, 3, 4];
 
@@ -134,7 +134,6 @@ function underBandra(
  * search small, each leader reaches just one quorum, and the two leaders can only learn from each other.
  */
 function acrossPartition(model: Model<V>): Model<V> {
-  const { protocol } = model;
   const sides = [
     [bandra, kurla, andheri],
     [andheri, dadar, colaba],
@@ -145,11 +144,8 @@ function acrossPartition(model: Model<V>): Model<V> {
     const isRequest = ["prepare", "accept"].includes((effect.message as Message).kind);
     return sides.some(isAmong) || (isAmong([bandra, dadar]) && !isRequest);
   };
-  const step: typeof protocol.step = (before, input, context) => {
-    const { state, effects } = protocol.step(before, input, context);
-    return { state, effects: effects.filter((effect) => arrives(context.self, effect)) };
-  };
-  return { ...model, protocol: { ...protocol, step } };
+  const protocol = withEffects(model.protocol, (effect, from) => (arrives(from, effect) ? [effect] : []));
+  return { ...model, protocol };
 }
 
 /** Gets a payment applied with the first acceptors, and then elects another leader with the last ones. */
@@ -181,11 +177,13 @@ function splitQuorums(habits: LogHabits): ScriptedRun | string {
 function tried(
   habits: LogHabits,
   more: readonly unknown[],
-  { name, outcome, n = 3, runs }: Scenario,
+  { name, outcome, runs }: Scenario,
 ): ScriptedRun | string {
-  const model = (Class: ProcessClass): Model<V> => withSteps(habits, modelOf(habits, Class, n, []), more);
-  const run = runs(habits).find(({ script }) => playIn(model(habits.Class), script).violation !== null);
-  return run === undefined ? `Tried ${name}: ${outcome}.` : { name, script: run.script, modelOf: model };
+  for (const { n, script } of runs(habits)) {
+    const model = (Class: ProcessClass): Model<V> => withSteps(habits, modelOf(habits, Class, n, []), more);
+    if (playIn(model(habits.Class), script).violation !== null) return { name, script, modelOf: model };
+  }
+  return `Tried ${name}: ${outcome}.`;
 }
 
 /** What the listing of lesson 05b has to satisfy besides. */

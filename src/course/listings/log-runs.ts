@@ -21,8 +21,11 @@ export const timeout: Message = { kind: "timeout" };
 export const command = (value: unknown): Message => ({ kind: "command", value });
 
 export class LogCluster extends Rehearsal {
+  readonly n: number;
+
   constructor(Class: ProcessClass, n: number) {
     super(protocolOf(Class, n), n);
+    this.n = n;
   }
 
   /** Loses what is in flight, and lets these acceptors promise a new ballot. */

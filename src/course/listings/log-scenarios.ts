@@ -8,8 +8,6 @@ export interface Scenario {
   readonly name: string;
   /** What a pass has shown. */
   readonly outcome: string;
-  /** Default: 3. */
-  readonly n?: number;
   readonly runs: (habits: LogHabits) => readonly LogCluster[];
 }
 
@@ -87,7 +85,6 @@ export const lateEntries: Scenario = {
 export const lateCommands: Scenario = {
   name: "commands at a leader that has promised a higher ballot",
   outcome: "it does not announce a slot that it has lost",
-  n: 5,
   runs({ Class, pay }) {
     const run = new LogCluster(Class, 5);
     const deliver = (kind: string, receivers: readonly NodeId[], slot?: number): void =>

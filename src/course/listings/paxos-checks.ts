@@ -31,10 +31,9 @@ import { paxosProtocol } from "./paxos-protocol.ts";
 import { Cluster, Habits, propose } from "./paxos-runs.ts";
 import { stuckRun, type Attempt } from "./progress.ts";
 import { withOutsiders, type Envelope, type Message } from "./rehearsal.ts";
-import { sizes, wardNames, type Checks, type ScriptedRun } from "./subject.ts";
+import { sizes, wardNames, type Checks, type Request, type ScriptedRun } from "./subject.ts";
 
 type V = ProtocolTypes;
-type Request = NonNullable<Model<V>["requests"]>[number];
 
 export const asks = (node: NodeId, value: string): Request => ({ node, request: propose(value) });
 

@@ -68,13 +68,12 @@ export class Rehearsal {
     this.#step(node, { kind: "timer", timer });
   }
 
-  /** Fires the first timer that is due at one of these nodes. Returns false if none is running. */
-  awaitTimer(among: readonly NodeId[]): boolean {
+  /** Fires the first timer that is due at one of these nodes, if any is running. */
+  awaitTimer(among: readonly NodeId[]): void {
     const [next] = this.#timers.filter(({ node }) => among.includes(node)).sort((a, b) => a.dueAt - b.dueAt);
-    if (next === undefined) return false;
+    if (next === undefined) return;
     this.#now = Math.max(this.#now, next.dueAt);
     this.timer(next.node, next.timer);
-    return true;
   }
 
   get inFlight(): readonly Envelope[] {

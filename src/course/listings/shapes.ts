@@ -1,5 +1,11 @@
 /** Compares what a program sends and decides with what its lesson's check can read. */
-import { isObject, type Effect, type Protocol, type ProtocolTypes } from "../../protocols/core/index.ts";
+import {
+  isObject,
+  withEffects,
+  type Effect,
+  type Protocol,
+  type ProtocolTypes,
+} from "../../protocols/core/index.ts";
 import { formatList } from "../../text/index.ts";
 import type { Message, Rehearsal } from "./rehearsal.ts";
 
@@ -50,13 +56,7 @@ export function decisionsLike(run: Rehearsal, value: string): (protocol: Protoco
     path.reduce((data, key) => Reflect.get(Object(data) as object, key), decision);
   const convert = (effect: Effect<V>): Effect<V> =>
     effect.kind === "decide" ? { kind: "decide", decision: { value: valueIn(effect.decision) } } : effect;
-  return (protocol) => ({
-    ...protocol,
-    step(state, input, context) {
-      const result = protocol.step(state, input, context);
-      return { state: result.state, effects: result.effects.map(convert) };
-    },
-  });
+  return (protocol) => withEffects(protocol, (effect) => [convert(effect)]);
 }
 
 function pathTo(data: unknown, value: string): readonly string[] | undefined {

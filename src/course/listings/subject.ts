@@ -6,6 +6,8 @@ import type { ProcessClass } from "./class-source.ts";
 
 type V = ProtocolTypes;
 
+export type Request = NonNullable<Model<V>["requests"]>[number];
+
 /** A run, with the model in which it is replayed for the class or for a copy of it. */
 export interface ScriptedRun {
   /** Says how the run was found, after "Found with". */

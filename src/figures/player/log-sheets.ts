@@ -4,9 +4,9 @@ import type { LogSheetLens, NodeId, Time } from "../../protocols/core/index.ts";
 import type { Playback } from "../playback/data.ts";
 import { storedSheets } from "../playback/listing.ts";
 import { compareSheetBallots, type Log } from "../sheet/history.ts";
-import { beginsWithVotes, logEventsIn, valuesIn } from "../sheet/log-events.ts";
+import { beginsWithVotes, changesMembers, logEventsIn, valuesIn } from "../sheet/log-events.ts";
 import { logLensFor } from "../sheet/log-lens.ts";
-import { readLog, type LogPlace } from "../sheet/log.ts";
+import { hasWholeBounds, readLog, type LogPlace } from "../sheet/log.ts";
 import { distinct, withBox, type Column, type Sheet, type Slot } from "../sheet/sheet.ts";
 import { localSheets } from "./local-sheets.ts";
 
@@ -76,11 +76,11 @@ export class SheetRecorder {
   /** @throws RangeError if the run cannot be drawn on the sheets of a log. */
   constructor(trace: Trace, extent: Extent) {
     const lens = logLensFor(trace, undefined);
-    if (lens === undefined || !fitsLogSheet(trace, lens))
+    if (lens === undefined || changesMembers(trace.events, lens) || beginsWithVotes(logEventsIn(trace, lens)))
       throw new RangeError(
         '`picture: "sheet"` needs a run of Multi-Paxos that begins with empty logs and keeps its members.',
       );
-    if (![extent.slots?.from, extent.slots?.to].every((slot) => slot === undefined || Number.isInteger(slot)))
+    if (!hasWholeBounds(extent.slots ?? {}))
       throw new RangeError("`from` and `to` in `slots` must be whole numbers.");
     this.#lens = lens;
     this.#extent = extent;
@@ -149,8 +149,3 @@ export class SheetRecorder {
     return places;
   }
 }
-
-/** The sheets of a log know only one set of members, and only the votes that they have seen being cast. */
-const fitsLogSheet = (log: Log, lens: Lens): boolean =>
-  !log.events.some((event) => event.kind === "send" && lens.changesMembers?.(event.message)) &&
-  !beginsWithVotes(logEventsIn(log, lens));

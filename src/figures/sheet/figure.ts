@@ -15,9 +15,9 @@ import { valueIn } from "../words.ts";
 import { drawSheet } from "./draw.ts";
 import { historyOf, type History } from "./history.ts";
 import { lensFor } from "./lens.ts";
-import { beginsWithVotes, logEventsIn, valuesIn } from "./log-events.ts";
+import { beginsWithVotes, changesMembers, logEventsIn, valuesIn } from "./log-events.ts";
 import { logLensFor } from "./log-lens.ts";
-import { readLog } from "./log.ts";
+import { hasWholeBounds, readLog } from "./log.ts";
 import { observersSheet } from "./observer.ts";
 import { withPile } from "./pile.ts";
 import { proposersSheet } from "./proposer.ts";
@@ -124,9 +124,9 @@ function readSlots(
   const unfit = (["labels", "rings"] as const).find((option) => options[option] !== undefined);
   if (unfit !== undefined)
     throw new RangeError(`voteSheet: "${unfit}" is for a single decision, but this run is one of a log.`);
-  if (![from, to].every((slot) => slot === undefined || Number.isInteger(slot)))
+  if (!hasWholeBounds({ from, to }))
     throw new RangeError('voteSheet: "from" and "to" in "slots" must be whole numbers.');
-  if (events.some((event) => event.kind === "send" && lens.changesMembers?.(event.message)))
+  if (changesMembers(events, lens))
     throw new RangeError(
       'voteSheet: the members change in this run. End it earlier with "until", or draw it with logFigure.',
     );

@@ -69,6 +69,10 @@ export function valuesIn(events: readonly LogEvent[]): readonly string[] {
   return inOrderOfHues(textsOf(entries), new Set(bySlot.filter((values) => values.length > 1).flat()));
 }
 
+/** The sheets of a log know only one set of members. */
+export const changesMembers = (events: Log["events"], lens: LogSheetLens<unknown, unknown>): boolean =>
+  events.some((event) => event.kind === "send" && lens.changesMembers?.(event.message));
+
 /** Whether the nodes start with a log on their disks. A sheet would take what they apply from it for unchosen. */
 export function beginsWithVotes(events: readonly LogEvent[]): boolean {
   const sent = events.flatMap((event) => (event.kind === "send" ? event.message : []));

@@ -38,6 +38,9 @@ export interface LogView {
   readonly places?: readonly LogPlace[] | undefined;
 }
 
+export const hasWholeBounds = ({ from, to }: Pick<LogView, "from" | "to">): boolean =>
+  [from, to].every((slot) => slot === undefined || Number.isInteger(slot));
+
 export interface LogReading {
   readonly sheet: Sheet;
   /** One for each column of the sheet. */

@@ -76,6 +76,7 @@ export {
   type ScriptAction,
   type Script,
   type ProtocolTypes,
+  withEffects,
 } from "./protocol.ts";
 export {
   type QuorumSystem,

@@ -169,6 +169,18 @@ export function and<State, Action>(
   return { state, effects: [...effects, ...more] };
 }
 
+/** A protocol whose effects are each replaced by any number of others. `change` also gets the node, and its state after the step. */
+export const withEffects = <V extends ProtocolTypes>(
+  protocol: Protocol<V>,
+  change: (effect: Effect<V>, self: NodeId, state: V["state"]) => readonly Effect<V>[],
+): Protocol<V> => ({
+  ...protocol,
+  step(before, input, context) {
+    const { state, effects } = protocol.step(before, input, context);
+    return { state, effects: effects.flatMap((effect) => change(effect, context.self, state)) };
+  },
+});
+
 /**
  * One event of a scripted run, such as a delivery or a crash. A list of actions determines a run completely, so the model
  * checker reports counterexamples in this form and the simulator replays them.

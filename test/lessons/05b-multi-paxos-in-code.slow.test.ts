@@ -63,17 +63,15 @@ test("while nothing fails, the first leader stays in place", async () => {
 });
 
 test("of the three improvements, only the shorter retransmission is safe", async () => {
-  const shortPromise =
-    "onPrepare({ ballot, first }: { ballot: Ballot; first: number }, from: NodeId) { super.onPrepare({ ballot, first: Math.max(first, this.commitIndex) }, from); }";
   await expectEditsInTurn("05b-multi-paxos-in-code", {
     suggestedIn: "improvements",
     shownBy: "listing-check",
     edits: [
       {
         cell: "listing",
-        replace: "onStart() {",
-        by: `${shortPromise}\n  onStart() {`,
-        describedAs: shortPromise,
+        replace: '"votes"]',
+        by: '"votes", "role", "ballot"]',
+        describedAs: 'add `"role", "ballot"` to `durable`',
         shows: /^Violated/m,
       },
       {

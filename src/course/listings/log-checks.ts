@@ -173,17 +173,18 @@ function splitQuorums(habits: LogHabits): ScriptedRun | string {
   return quorumsIntersect;
 }
 
-/** Tries a scenario's runs against the steps of the proof. */
+/** Tries the scenarios' runs against the steps of the proof. */
 function tried(
   habits: LogHabits,
   more: readonly unknown[],
-  { name, outcome, runs }: Scenario,
+  scenarios: readonly Scenario[],
 ): ScriptedRun | string {
-  for (const { n, script } of runs(habits)) {
-    const model = (Class: ProcessClass): Model<V> => withSteps(habits, modelOf(habits, Class, n, []), more);
-    if (playIn(model(habits.Class), script).violation !== null) return { name, script, modelOf: model };
-  }
-  return `Tried ${name}: ${outcome}.`;
+  for (const { name, runs } of scenarios)
+    for (const { n, script } of runs(habits)) {
+      const model = (Class: ProcessClass): Model<V> => withSteps(habits, modelOf(habits, Class, n, []), more);
+      if (playIn(model(habits.Class), script).violation !== null) return { name, script, modelOf: model };
+    }
+  return `Tried ${formatCount(scenarios.length, "scripted scenario")}, such as late replies and a long log: no violation.`;
 }
 
 /** What the listing of lesson 05b has to satisfy besides. */
@@ -203,9 +204,10 @@ function checksWith(
     missing: habits.missing,
     proof: (model) => proofOf(habits, (model.nodes as readonly string[]).length),
     quorums: () => splitQuorums(habits),
-    steps: [lateReplies, lateEntries, lateCommands, sameRound, longLog, ...scenarios].map(
-      (scenario) => () => tried(habits, properties, scenario),
-    ),
+    steps: [
+      () =>
+        tried(habits, properties, [lateReplies, lateEntries, lateCommands, sameRound, longLog, ...scenarios]),
+    ],
     progress: () => stuckLog(habits, ending, (Class) => modelOf(habits, Class, 3, [])),
   };
 }

@@ -6,15 +6,12 @@ const [bandra, kurla, andheri, dadar, colaba] = [0, 1, 2, 3, 4];
 
 export interface Scenario {
   readonly name: string;
-  /** What a pass has shown. */
-  readonly outcome: string;
   readonly runs: (habits: LogHabits) => readonly LogCluster[];
 }
 
 /** In the first run Bandra's old promise would hide a chosen value, and in the second its old vote would complete a quorum. */
 export const lateReplies: Scenario = {
   name: "a leader that returns, and gets replies to its earlier ballot",
-  outcome: "it does not count them",
   runs: ({ Class, pay }) =>
     [
       { voters: [kurla, bandra], heard: [andheri] },
@@ -38,7 +35,6 @@ export const lateReplies: Scenario = {
 /** Some bugs need unusual data: more than ten slots, and rounds that sort differently as strings. */
 export const longLog: Scenario = {
   name: "a log of twelve slots, and rounds from 9 upwards",
-  outcome: "a new leader adopts every chosen command",
   runs: ({ Class, pay }) =>
     [
       [andheri, bandra],
@@ -60,7 +56,6 @@ export const longLog: Scenario = {
 /** Bandra, as the leader, fetches from a node that has since learned what a third leader has chosen. */
 export const lateEntries: Scenario = {
   name: "a leader that fetches entries because of a late heartbeat",
-  outcome: "it does not announce a slot that it has lost",
   runs({ Class, pay }) {
     const run = new LogCluster(Class, 3);
     run.takeOver(andheri, [andheri, kurla]);
@@ -84,7 +79,6 @@ export const lateEntries: Scenario = {
 /** Only with five nodes can a quorum still vote at Bandra's ballot when both Bandra and its rival have promised a higher one. */
 export const lateCommands: Scenario = {
   name: "commands at a leader that has promised a higher ballot",
-  outcome: "it does not announce a slot that it has lost",
   runs({ Class, pay }) {
     const run = new LogCluster(Class, 5);
     const deliver = (kind: string, receivers: readonly NodeId[], slot?: number): void =>
@@ -107,7 +101,6 @@ export const lateCommands: Scenario = {
 
 export const replacedVote: Scenario = {
   name: "a crash after a takeover has replaced a vote",
-  outcome: "the node reports the new one",
   runs({ Class, pay }) {
     const run = new LogCluster(Class, 3);
     run.takeOver(andheri, [andheri, bandra]);
@@ -122,7 +115,6 @@ export const replacedVote: Scenario = {
 
 export const repeatedProposal: Scenario = {
   name: "a new leader whose timer fires while it still holds a vote that has lost",
-  outcome: "it repeats only its own proposal",
   runs({ Class, pay }) {
     const run = new LogCluster(Class, 3);
     run.takeOver(bandra, [bandra, andheri]);
@@ -137,7 +129,6 @@ export const repeatedProposal: Scenario = {
 
 export const sameRound: Scenario = {
   name: "two leaders in one round",
-  outcome: "a follower tells their ballots apart",
   runs({ Class, pay }) {
     const run = new LogCluster(Class, 3);
     run.elect(bandra, [bandra, andheri]);
@@ -151,7 +142,6 @@ export const sameRound: Scenario = {
 
 export const retryElsewhere: Scenario = {
   name: "a retry at the next leader",
-  outcome: "it is not executed again",
   runs({ Class, pay }) {
     const run = new LogCluster(Class, 3);
     for (const leader of [bandra, kurla]) {

@@ -25,6 +25,7 @@ const classics: Record<string, string[]> = {
   "05b-multi-paxos-in-code": [
     "the votes are not durable",
     "a new ballot ends the sessions",
+    "a promise leaves out the slots already applied",
     "only a client's latest command counts as a duplicate",
   ],
   "08-fast-paxos": ["votes of all rounds count", "rounds are compared as strings"],

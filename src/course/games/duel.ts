@@ -138,6 +138,7 @@ function movesIn(run: DuelRun): readonly Move[] {
   const next = wait(run);
   const label = `Wait ${inMs(until - run.now)} ms for ${names[node]} to retry`;
   const column = first + deliveries.length;
+  // Waiting comes first, so that a hint prefers it to giving up.
   return [
     { id: "wait", label, row: null, column, run: next, caption: describeWait(run, next) },
     ...deliveries,

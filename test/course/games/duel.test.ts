@@ -167,7 +167,10 @@ describe("the sheet", () => {
         const kind = box!.waiting?.kind === "ask" ? "prepare" : "accept";
         return button ? [[column, "wait"]] : box!.waiting ? [[column, `${kind} ${label}`]] : [];
       });
-      if (taps.length > 0) expect(taps.map((tap) => [tap.column, tap.id])).toEqual(marks);
+      if (taps.length > 0)
+        expect(taps.toSorted((a, b) => a.column - b.column).map((tap) => [tap.column, tap.id])).toEqual(
+          marks,
+        );
     }
   });
 

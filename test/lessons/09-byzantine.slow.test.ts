@@ -30,6 +30,17 @@ test("of the four clusters, only the last executes exactly one request, and its 
   );
 });
 
+test("Kurla and Andheri have done the same in both runs, although Dadar has executed different requests", () => {
+  const [first, second] = pbftSheet("two runs").text.split("Dadar has executed the").slice(1);
+  const others = (run: string) => run.match(/Kurla: [^;]*; Andheri: [^;]*/g);
+  expect(others(first!)).toEqual(["Kurla: prepare; Andheri: closed", "Kurla: closed; Andheri: prepare"]);
+  expect(others(second!)).toEqual(others(first!));
+  expect([first, second].map((run) => /for (\w+)\..*Executed by Dadar\./.exec(run!)![1])).toEqual([
+    "pumps",
+    "drains",
+  ]);
+});
+
 test("Dadar executes the drains, and two other replicas carry the certificate into view 1", () => {
   const [, , first, second] = pbftSheet("view change").text.split("\n");
   expect(first).toContain("Executed by Dadar.");

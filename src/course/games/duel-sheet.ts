@@ -54,7 +54,12 @@ function withMessages(column: Column, ballot: Ballot, run: DuelRun): Column {
   const isTimed = run.rules.retry.backoff(1).min > 0;
   return {
     ...column,
-    boxes: column.boxes.map((box) => ({ ...box, ...marks })),
+    // The promises arrive together, so none of them is late.
+    boxes: column.boxes.map(({ promise, ...box }) => ({
+      ...box,
+      ...marks,
+      ...(promise && { promise: { ...promise, isCounted: true } }),
+    })),
     ...(accept && isTimed && { held: inMs((accept.arrivedAt ?? run.now) - accept.sentAt) }),
   };
 }

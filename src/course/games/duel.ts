@@ -43,7 +43,8 @@ export const duelRounds: readonly DuelRound[] = [
   {
     id: "backoff",
     title: "Backoff",
-    briefing: "A refused proposer now waits before it retries, twice as long each time. You can wait too.",
+    briefing:
+      "A refused proposer now waits before it retries, twice as long each time. Tap its column to wait too.",
     nudge: "Nothing forces you to deliver an accept while its rival is backing off.",
     rules: { retry: doubling },
     moral: {
@@ -53,12 +54,12 @@ export const duelRounds: readonly DuelRound[] = [
   },
   {
     id: "bounded",
-    title: "Bounded delays",
+    title: `At most ${inMs(maxDelay)} ms`,
     briefing: `The waits still double, but you cannot hold a message for more than ${inMs(maxDelay)} ms.`,
     nudge: "Play as before for as long as you can, and compare each wait with your limit.",
     rules: { retry: doubling, maxDelay },
     moral: {
-      headline: "Nobody can win this round",
+      headline: "The duel had to end",
       text: "The last wait was longer than your limit, so the accept had to arrive first. A wait that doubles outgrows any limit.",
     },
   },
@@ -69,8 +70,8 @@ export const duelRounds: readonly DuelRound[] = [
     nudge: "Get both proposers refused, and see who comes back.",
     rules: { retry: immediate, leader: 0 },
     moral: {
-      headline: "Nobody can win this round",
-      text: "Kurla gave way, so no prepare was left to overtake Bandra's accept. But what if Bandra had crashed?",
+      headline: "The duel had to end",
+      text: "Kurla gave way, so no prepare was left to overtake Bandra's accept. A duel takes two.",
     },
   },
 ];
@@ -79,7 +80,8 @@ export const duel = (): Game => ({ values, rounds: duelRounds.map(roundOf) });
 
 function roundOf({ rules, moral, ...round }: DuelRound): Round {
   const begun = startDuel(rules);
-  const caption = "Bandra's accept and Kurla's higher prepare are on their way. Tap one to deliver it.";
+  const caption =
+    "Bandra's accept and Kurla's higher prepare are on their way. Tap a column to deliver its message to all three acceptors.";
   return { ...round, goal, start: positionOf({ run: deliver(begun, inFlight(begun)[0]!), caption }, moral) };
 }
 
@@ -148,7 +150,7 @@ function movesIn(run: DuelRun): readonly Move[] {
 const nameOf = ({ message }: Broadcast): string => `${names[message.ballot.node]}'s ${message.kind}`;
 
 const describeJump = (run: DuelRun): string =>
-  `jumps above round ${refusalsIn(run).at(-1)!.promised.round} to prepare ${formatBallot(run.broadcasts.at(-1)!.message.ballot)}`;
+  `jumps above ${formatBallot(refusalsIn(run).at(-1)!.promised)} to prepare ${formatBallot(run.broadcasts.at(-1)!.message.ballot)}`;
 
 function describeDelivery({ message }: Broadcast, after: DuelRun): string {
   const [owner, ballot] = [names[message.ballot.node], formatBallot(message.ballot)];

@@ -14,10 +14,7 @@ import { termsOf } from "./words.ts";
  */
 export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = false): readonly LegendEntry[] {
   if (isPbft(sheet))
-    return pbftLegend(
-      shown.map((column) => sheet.columns[column]!),
-      isLive,
-    );
+    return pbftLegend({ ...sheet, columns: shown.map((column) => sheet.columns[column]!) }, isLive);
   const columns = shown.map((column) => sheet.columns[column]!);
   const boxes = columns.flatMap((column) => column.boxes);
   const promises = columns.flatMap((column) =>

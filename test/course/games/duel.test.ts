@@ -203,16 +203,16 @@ it("the captions say what each tap has done", () => {
     .taps.find(({ id }) => id === "wait")!;
   expect([...captions("leader"), ...captions("backoff").slice(2, 4), forced.next().caption])
     .toMatchInlineSnapshot(`
-    [
-      "Bandra's accept and Kurla's higher prepare are on their way. Tap one to deliver it.",
-      "The acceptors promise 1:1, so 1:0 can no longer win. Kurla sends its accept.",
-      "Bandra is refused, and jumps above round 1 to prepare 2:0.",
-      "The acceptors promise 2:0, so 1:1 can no longer win. Bandra sends its accept.",
-      "Kurla is refused, and may not retry.",
-      "The acceptors have promised nothing above 2:0, so they vote for the drains.",
-      "Bandra is refused, and backs off for 10 ms.",
-      "You hold Kurla's accept for 10 ms. Bandra then jumps above round 1 to prepare 2:0.",
-      "After 30 ms, Kurla's accept has to arrive. Bandra is still waiting, so the acceptors vote.",
-    ]
-  `);
+      [
+        "Bandra's accept and Kurla's higher prepare are on their way. Tap a column to deliver its message to all three acceptors.",
+        "The acceptors promise 1:1, so 1:0 can no longer win. Kurla sends its accept.",
+        "Bandra is refused, and jumps above 1:1 to prepare 2:0.",
+        "The acceptors promise 2:0, so 1:1 can no longer win. Bandra sends its accept.",
+        "Kurla is refused, and may not retry.",
+        "The acceptors have promised nothing above 2:0, so they vote for the drains.",
+        "Bandra is refused, and backs off for 10 ms.",
+        "You hold Kurla's accept for 10 ms. Bandra then jumps above 1:1 to prepare 2:0.",
+        "After 30 ms, Kurla's accept has to arrive. Bandra is still waiting, so the acceptors vote.",
+      ]
+    `);
 });

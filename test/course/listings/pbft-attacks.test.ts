@@ -20,9 +20,9 @@ test.each([
   ["C", ["Bandra, view 1: voted on 0 reports", "Andheri, view 1: voted on 0 reports"]],
   ["D", ["Bandra, view 1: ignored certificate", "Andheri, view 1: ignored certificate"]],
   ["E", ["Andheri, view 0: had left view 0"]],
-  ["F", ["Kurla, view 0: had only 2 prepares", "Andheri, view 0: had only 2 prepares"]],
+  ["F", ["Kurla, view 0: had only 1 prepare", "Andheri, view 0: had only 1 prepare"]],
   ["G", ["Bandra, view 1: omitted certificate"]],
-  ["H", ["Dadar, view 0: executed on 2 commits", "Bandra, view 1: executed on 2 commits"]],
+  ["H", ["Dadar, view 0: executed on 1 commit", "Bandra, view 1: executed on 1 commit"]],
 ])(
   "the attack on PBFT without line %s ends with its own red mark, and has none before the line matters",
   (letter, marks) => {

@@ -4,6 +4,8 @@ import type { NodeId, PbftVote } from "../../../protocols/core/index.ts";
 import { formatCount, formatList } from "../../../text/index.ts";
 import {
   executionsIn,
+  hasExecuted,
+  hasNoCommits,
   lyingPrePrepare,
   names,
   saidBy,
@@ -41,9 +43,10 @@ export function captionOf(
     .slice(executionsIn(before).length)
     .map(({ node }) => names[node]!);
   const executes = `${formatList(executors)} ${executors.length === 1 ? "executes" : "execute"} the ${vote.value}.`;
+  if (step === "prepares" && hasNoCommits(cluster))
+    return `${name} has seen a quorum of prepares, and executes the ${vote.value}.`;
   if (step === "prepares") {
-    const hasExecuted = executionsIn(before).some(({ node }) => node === row);
-    const waits = hasExecuted ? "" : ` It waits for ${formatCount(cluster.quorum, "commit")}.`;
+    const waits = hasExecuted(before, row) ? "" : ` It waits for ${formatCount(cluster.quorum, "commit")}.`;
     return `${name} has seen a quorum of prepares, and commits.${executors.length === 0 ? waits : ` ${executes}`}`;
   }
   const reporters = lyingPrePrepare(before, cluster, vote).reports.flatMap(({ signer }) =>
@@ -59,10 +62,10 @@ export function refusalOf({ row, vote }: Attempt, letter: string, world: Replica
   const prepares = distinct(sentTo(world, row, "prepare", vote).map(({ from }) => from)).length + 1;
   const reasons: Readonly<Record<string, string>> = {
     B: "it votes for only one request in a view",
-    C: `a new view needs ${cluster.quorum} reports, counting yours, so more replicas must time out`,
-    D: "the reports that you have include a certificate for another request",
+    C: `a new view needs ${cluster.quorum} reports, counting yours, and too few replicas have timed out`,
+    D: "one of the reports that you need holds a certificate for another request",
     E: `it has left view ${vote.view}`,
-    F: `it has seen ${formatCount(prepares, "prepare")} for the ${vote.value}, and a quorum is ${cluster.quorum}`,
+    F: `it has seen only ${formatCount(prepares, "prepare")} for the ${vote.value}, and a quorum is ${cluster.quorum}`,
   };
-  return `${names[row]} refuses, by line ${letter}: ${reasons[letter]}.`;
+  return `${names[row]} refuses, because ${reasons[letter]} (line ${letter}).`;
 }

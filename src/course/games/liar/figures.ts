@@ -1,7 +1,7 @@
 /** The still sheets of lesson 09. Like its games, they show runs of the lesson's listing. */
 import type { SheetFigure } from "../../../figures/index.ts";
-import { pbftFigure, withBox, type PbftSheet, type TitledSheet } from "../../../figures/sheet/index.ts";
-import type { NodeId, PbftVote } from "../../../protocols/core/index.ts";
+import { pbftFigure, type PbftSheet, type TitledSheet } from "../../../figures/sheet/index.ts";
+import { nodes, type NodeId, type PbftVote } from "../../../protocols/core/index.ts";
 import { formatList } from "../../../text/index.ts";
 import { World } from "../world.ts";
 import {
@@ -35,35 +35,42 @@ function vote(
   return phase(phase(world, "prepare", prepared), "commit", committed);
 }
 
-/** Bandra proposes the drains to some backups, and the pumps to the others. */
-function split(n: number, quorum: number, sides: readonly (readonly NodeId[])[]): PbftSheet {
-  const cluster = { n, quorum, liar: 0 };
-  const end = [drains, pumps].reduce((world, subject, side) => {
+/**
+ * Bandra proposes the drains to some backups and the pumps to the others, in the protocol without commits.
+ *
+ * @param counting the backups that get the prepares. Default: all.
+ */
+function split(
+  n: number,
+  quorum: number,
+  [first, second]: readonly (readonly NodeId[])[],
+  counting = nodes(n),
+): PbftSheet {
+  const cluster = { n, quorum, liar: 0, struck: ["H"] };
+  const tell = (world: Replicas, subject: PbftVote, backups: readonly NodeId[]): Replicas => {
     const message = lyingPrePrepare(world, cluster, subject);
-    const proposed = world.deliver(sides[side]!.map((to) => ({ from: 0, to, message })));
-    const backups = sides[side]!;
-    return vote(proposed, cluster, subject, backups, backups.length + 1 < quorum ? [] : backups);
-  }, worldOf(cluster));
-  return sheetOf(end, cluster);
+    const proposed = world.deliver(backups.map((to) => ({ from: 0, to, message })));
+    const prepared = backups.length + 1 < quorum ? [] : backups.filter((node) => counting.includes(node));
+    return vote(proposed, cluster, subject, prepared);
+  };
+  return sheetOf(tell(tell(worldOf(cluster), drains, first!), pumps, second!), cluster);
 }
 
-const ringed = (sheet: PbftSheet, boxes: readonly (readonly [number, number])[], text: string): PbftSheet =>
-  boxes.reduce((next, [row, column]) => withBox(next, row, column, { ring: { text } }) as PbftSheet, sheet);
-
-const liarInBoth = (sheet: PbftSheet): PbftSheet =>
-  ringed(
-    sheet,
-    [
-      [0, 0],
-      [0, 1],
-    ],
-    "the only replica in both quorums",
-  );
+/** One ring around the boxes of these rows, in one column or in all. */
+const ringed = (sheet: PbftSheet, text: string, rows: readonly number[], only?: number): PbftSheet => ({
+  ...sheet,
+  columns: sheet.columns.map((column, index) => ({
+    ...column,
+    boxes: column.boxes.map((box, row) =>
+      rows.includes(row) && (only ?? index) === index ? { ...box, ring: { text } } : box,
+    ),
+  })),
+});
 
 function silence(): PbftSheet {
-  const cluster = { n: 3, quorum: 3 };
+  const cluster = { n: 3, quorum: 3, struck: ["H"] };
   const end = vote(order(worldOf(cluster), 0, "drains", [0, 1]), cluster, drains, [0, 1]);
-  return ringed(sheetOf(end, { ...cluster, liar: 2 }), [[2, 0]], "says nothing");
+  return sheetOf(end, { ...cluster, liar: 2 });
 }
 
 /** Only Dadar executes the drains. Kurla has no certificate and wants the pumps, and it hears nothing from Dadar. */
@@ -78,36 +85,23 @@ function viewChange(): PbftSheet {
   return sheetOf(second, cluster);
 }
 
+const [inBoth, unseen] = ["the only replica in both quorums", "Kurla does not hear of this"];
+
+// prettier-ignore
 const figures: Readonly<Record<string, () => readonly TitledSheet[]>> = {
   "small quorums": () => [
-    { title: "Three replicas, quorums of two", sheet: liarInBoth(split(3, 2, [[1], [2]])) },
-    {
-      title: "Five replicas, quorums of three",
-      sheet: liarInBoth(
-        split(5, 3, [
-          [1, 2],
-          [3, 4],
-        ]),
-      ),
-    },
+    { title: "Three replicas, quorums of two", sheet: ringed(split(3, 2, [[1], [2]]), inBoth, [0]) },
+    { title: "Five replicas, quorums of three", sheet: ringed(split(5, 3, [[1, 2], [3, 4]]), inBoth, [0]) },
   ],
   "large quorums": () => [
-    { title: "Three replicas, quorums of three", sheet: silence() },
-    {
-      title: "Four replicas, quorums of three",
-      sheet: ringed(
-        split(4, 3, [[1], [2, 3]]),
-        [
-          [2, 0],
-          [3, 0],
-        ],
-        "needs one of these",
-      ),
-    },
+    { title: "Three replicas, quorums of three", sheet: ringed(silence(), "says nothing", [2]) },
+    { title: "Four replicas, quorums of three", sheet: ringed(split(4, 3, [[1], [2, 3]]), "needs one of these", [2, 3], 0) },
   ],
-  "view change": () => [
-    { title: "Kurla wants the pumps, but the certificates bind it", sheet: viewChange() },
+  "two runs": () => [
+    { title: "Dadar has executed the pumps", sheet: ringed(split(4, 3, [[1], [2, 3]], [3]), unseen, [3]) },
+    { title: "Dadar has executed the drains", sheet: ringed(split(4, 3, [[1, 3], [2]], [3]), unseen, [3]) },
   ],
+  "view change": () => [{ title: "Kurla wants the pumps, but the certificates bind it", sheet: viewChange() }],
 };
 
 /**
@@ -115,7 +109,7 @@ const figures: Readonly<Record<string, () => readonly TitledSheet[]>> = {
  *
  * @throws RangeError for any other name.
  */
-export function pbftSheet(name: "small quorums" | "large quorums" | "view change"): SheetFigure {
+export function pbftSheet(name: "small quorums" | "large quorums" | "two runs" | "view change"): SheetFigure {
   if (Object.hasOwn(figures, name)) return pbftFigure(figures[name]!(), ["drains", "pumps"]);
   const known = formatList(Object.keys(figures).map((one) => `"${one}"`));
   throw new RangeError(`pbftSheet: there is no sheet ${JSON.stringify(name)}. The sheets are ${known}.`);

@@ -37,6 +37,9 @@ export function protocolFor({ n, quorum, struck = [] }: Cluster): Protocol<V> {
   return protocolOf(Variant, n) as unknown as Protocol<V>;
 }
 
+/** Until the lesson has found the reason for commits, its replicas lack line H, and so execute on their own certificate. */
+export const hasNoCommits = ({ struck = [] }: Cluster): boolean => struck.includes("H");
+
 export const correctIn = ({ n, liar }: Cluster): readonly NodeId[] =>
   nodes(n).filter((node) => node !== liar);
 
@@ -46,6 +49,9 @@ export const saidBy = ({ sent }: Replicas, node: NodeId): readonly PbftAct[] =>
 
 export const executionsIn = ({ events }: Replicas): readonly (PbftVote & { readonly node: NodeId })[] =>
   events.flatMap((event) => (event.kind === "decide" ? { ...event.decision, node: event.node } : []));
+
+export const hasExecuted = (world: Replicas, node: NodeId): boolean =>
+  executionsIn(world).some((one) => one.node === node);
 
 /** The messages of one kind for this view and value that correct replicas have sent to a replica. */
 export const sentTo = (
@@ -107,13 +113,11 @@ export function collect(
 }
 
 /** @param columns a game's columns, which have their values from the start. */
-export const sheetOf = (
-  { events }: Replicas,
-  { n, quorum, liar }: Cluster,
-  columns?: readonly PbftVote[],
-): PbftSheet =>
-  readPbft(
+export function sheetOf({ events }: Replicas, cluster: Cluster, columns?: readonly PbftVote[]): PbftSheet {
+  const { n, quorum, liar } = cluster;
+  return readPbft(
     {
+      ...(hasNoCommits(cluster) && { hasNoCommits: true }),
       names: names.slice(0, n),
       liars: liar === undefined ? [] : [liar],
       events: events.filter(
@@ -123,3 +127,4 @@ export const sheetOf = (
     { quorum, read: (message) => message as PbftAct },
     columns?.map((column) => ({ ...column, isOffered: true })),
   ).sheet;
+}

@@ -19,9 +19,9 @@ const winning =
   (world) =>
     executed(world).length > 1 ? { kind: "won", headline: "The replicas disagree.", text } : undefined;
 
-const lyingPrimary = { liar: 0, columns: twins };
+const lyingPrimary = { liar: 0, columns: twins, struck: ["H"] };
 const howToPropose =
-  "Tap a box to propose its request to that replica. Tap it again to give the replica the prepares.";
+  "Tap a box to propose its request to that replica. Tap it again to give the replica the prepares, so that it may execute.";
 
 const three: Round = {
   id: "three",
@@ -45,7 +45,8 @@ const four: Round = {
   id: "four",
   title: "Four replicas",
   goal,
-  briefing: "Dadar has joined, so a quorum is now three of the four. Try your trick again.",
+  briefing:
+    "Dadar has joined, so a quorum is now three of the four. Try your trick again. You may tap a hatched box too.",
   nudge: "Each request needs two backups. Once one request has them, offer the other to a hatched box.",
   start: startOf(
     {
@@ -70,15 +71,16 @@ const withoutB: Round = {
   id: "without-B",
   title: "Without line B",
   goal,
-  briefing: "The four replicas have lost the line that stopped you. A replica still executes only once.",
+  briefing:
+    "The replicas have lost the line that stopped you, so they will vote for a second request. Each still executes only one.",
   struck: { letter: "B", line: "if (this.supported?.view === view) return;" },
-  nudge: "Get the drains executed by two backups, and then offer the pumps to the third and to one of those.",
+  nudge: "Each request needs two backups, and one backup can now serve for both.",
   start: startOf(
     {
       ...lyingPrimary,
       n: 4,
       quorum: 3,
-      struck: ["B"],
+      struck: ["B", "H"],
       endingOf: winning("The two quorums share a correct replica, but that helps only if it votes once."),
     },
     howToPropose,
@@ -120,11 +122,10 @@ const howToChangeView =
 
 const withoutH: Round = {
   id: "without-H",
-  title: "Without line H",
+  title: "Certificates",
   goal,
   briefing:
-    "Three replicas have voted for the drains, and each will execute them as soon as it holds a certificate. You are Kurla, the next primary. You may pick any three reports, including your own, but a certificate among them binds you.",
-  struck: { letter: "H", line: "if (this.commits.size < this.quorum) return;" },
+    "Three replicas have voted for the drains. Each will execute them once it has those prepares, its certificate. You are Kurla, the next primary, and you lie. You need the reports of two replicas that have timed out, and must adopt any certificate in them.",
   nudge: "Let only one replica get a certificate, and take your reports from the other two.",
   start: startOf(
     {
@@ -140,10 +141,10 @@ const withoutH: Round = {
 
 const withH: Round = {
   id: "with-H",
-  title: "With line H",
+  title: "One more phase",
   goal,
   briefing:
-    "Line H is back, so a replica executes a request only when three have sent a commit. You add your own commit wherever it helps.",
+    "A replica that gets a certificate now sends everybody a commit, and executes only when it has three commits. Yours is sent for you wherever it helps.",
   nudge: "Get the drains executed first, and then see which reports you are left with.",
   start: startOf(
     {

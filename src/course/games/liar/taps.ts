@@ -8,6 +8,8 @@ import {
   collect,
   correctIn,
   executionsIn,
+  hasExecuted,
+  hasNoCommits,
   lyingPrePrepare,
   names,
   protocolFor,
@@ -68,7 +70,7 @@ const withCommits = (world: Replicas, setting: Setting): Replicas =>
       vote !== undefined &&
       said.at(-1)!.view === vote.view &&
       said.some((one) => one.kind === "commit" && isAt(vote, one)) &&
-      !executionsIn(before).some((one) => one.node === node);
+      !hasExecuted(before, node);
     return isWaiting ? collect(before, setting, node, "commit", vote) : before;
   }, world);
 
@@ -104,7 +106,9 @@ export function startOf(setting: Setting, caption: string): Position {
     const attempts = correctIn(setting).flatMap((row) =>
       columns.flatMap((vote) => {
         const step = ending === undefined ? nextStep(world, row, vote) : null;
-        return step === null ? [] : { row, vote, step };
+        // Without commits, the prepares are of no use to a replica that has executed.
+        const isIdle = step === "prepares" && hasNoCommits(setting) && hasExecuted(world, row);
+        return step === null || isIdle ? [] : { row, vote, step };
       }),
     );
     return {

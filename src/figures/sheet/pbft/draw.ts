@@ -22,6 +22,7 @@ import { certificateLine, voteMark } from "./marks.ts";
 import {
   hastyExecutionIn,
   mainRuleOf,
+  nameOfPhase,
   phases,
   rowsWhere,
   type PbftBox,
@@ -114,7 +115,7 @@ function drawHead({ proposed: [value] }: PbftColumn, index: number, scene: PbftS
   const at = { x: frame.x + frame.width / 2, y: 35 };
   if (value === undefined) return centred("soft", at, 11, "no proposal");
   const words = phases.map((phase, nth) =>
-    centred("soft", { x: middleOfHalf(frame, nth), y: 51 }, 11, phase),
+    centred("soft", { x: middleOfHalf(frame, nth), y: 51 }, 11, nameOfPhase(phase, scene.sheet)),
   );
   return (
     (frame.width < 80 ? wordToken : token)("offer", value, hueIn(scene, value), at, frame.width) +
@@ -197,7 +198,7 @@ function drawOffer(
   if (step === "prePrepare") return token("sent", proposed[0]!, hueIn(scene, proposed[0]!), at, 90);
   return step === "timeout"
     ? wordPill("sent", "time out", at, 90)
-    : wordPill("sent", "commit", at, Math.min(90, frame.width / 2 - 3));
+    : wordPill("sent", nameOfPhase("commit", scene.sheet), at, Math.min(90, frame.width / 2 - 7));
 }
 
 /** Boxes whose rings have the same words share one ring. */

@@ -8,9 +8,9 @@ import {
 } from "../../../protocols/core/index.ts";
 import { isRecord } from "../../../text/index.ts";
 import type { Log } from "../history.ts";
-import type { Phase } from "./sheet.ts";
+import type { PbftSheet, Phase } from "./sheet.ts";
 
-export interface PbftRun extends Log {
+export interface PbftRun extends Log, Pick<PbftSheet, "hasNoCommits"> {
   readonly liars: readonly NodeId[];
 }
 

@@ -26,7 +26,7 @@ export function pbftFigure(sheets: readonly TitledSheet[], values: readonly stri
   const lines = sheets.flatMap((one) => [`${one.title}.`, ...describePbft(one.sheet)]);
   const alt = `${sheets.length === 1 ? "A vote sheet" : "Vote sheets"}. ${lines.join(" ")}`;
   const legend = pbftLegend(
-    sheets.flatMap(({ sheet }) => sheet.columns),
+    { ...sheets[0]!.sheet, columns: sheets.flatMap(({ sheet }) => sheet.columns) },
     false,
   );
 

@@ -2,7 +2,7 @@
 import type { LegendEntry } from "../../space-time/canvas.ts";
 import { element, group, round, type Point } from "../../space-time/svg.ts";
 import { around, arrow, bar, hatching, hueClass, rect, shape } from "../marks.ts";
-import type { PbftBox, PbftColumn, Phase } from "./sheet.ts";
+import { nameOfPhase, type PbftBox, type PbftSheet, type Phase } from "./sheet.ts";
 
 /** A prepare is hollow, and a commit solid. */
 export const voteMark = (phase: Phase, hue: number, at: Point, radius: number): string =>
@@ -34,8 +34,11 @@ export function certificateLine(fate: Fate, hue: number | null, from: Point, toX
 }
 
 /** @param isLive whether the legend has to serve the earlier steps of the run too. */
-export function pbftLegend(columns: readonly PbftColumn[], isLive: boolean): readonly LegendEntry[] {
-  const boxes = columns.flatMap((column) => column.boxes);
+export function pbftLegend(
+  sheet: Pick<PbftSheet, "columns" | "hasNoCommits">,
+  isLive: boolean,
+): readonly LegendEntry[] {
+  const boxes = sheet.columns.flatMap((column) => column.boxes);
   const middle = { x: 20, y: 0 };
   const dot = (className: string): string =>
     element("circle", { class: `plain ${className}`, cx: middle.x, cy: middle.y, r: 6 });
@@ -48,7 +51,11 @@ export function pbftLegend(columns: readonly PbftColumn[], isLive: boolean): rea
       "tap",
     ],
     [true, dot("reported hollow"), "prepare: a vote"],
-    [boxes.some(({ commit }) => commit.isSent), dot("shape"), "commit: has seen a quorum"],
+    [
+      boxes.some(({ commit }) => commit.isSent),
+      dot("shape"),
+      `${nameOfPhase("commit", sheet)}: has seen a quorum`,
+    ],
     [boxes.some(({ commit }) => commit.isClosed), hatching(around(middle, 32, 20)), "may not vote here"],
     [
       boxes.some(({ promise }) => promise && (isLive || promise.isCounted)),

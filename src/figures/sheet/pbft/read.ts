@@ -25,7 +25,7 @@ export function readPbft(
   lens: PbftSheetLens<unknown>,
   reserved?: readonly PbftPlace[],
 ): PbftReading {
-  const { names, liars } = run;
+  const { names, liars, hasNoCommits } = run;
   const { quorum } = lens;
   const history = pbftHistoryOf(run, lens);
   const begun = placesIn(history);
@@ -35,7 +35,7 @@ export function readPbft(
     const hasBegun = value !== null && (place.isOffered ?? begun.some((other) => isAt(place, other)));
     const proposed = hasBegun ? [valueInWords(value)] : [];
     const boxes = names.map((_, replica) =>
-      boxOf({ ...history, replica, place, quorum, liars }, proposed, places),
+      boxOf({ ...history, replica, place, quorum, liars, hasNoCommits }, proposed, places),
     );
     const isChosen = boxes.some((box) => box.hasExecuted && hastyExecutionIn(box) === undefined);
     return {
@@ -49,7 +49,7 @@ export function readPbft(
     };
   });
   const rows = names.map((name, node) => ({ name, ...(liars.includes(node) && { isLiar: true as const }) }));
-  return { sheet: { rows, columns, quorum }, places };
+  return { sheet: { rows, columns, quorum, ...(hasNoCommits && { hasNoCommits }) }, places };
 }
 
 /** The views that ended before anything was proposed get no column. */

@@ -10,6 +10,7 @@ export interface Conduct extends PbftHistory {
   readonly place: PbftPlace;
   readonly quorum: number;
   readonly liars: readonly NodeId[];
+  readonly hasNoCommits: true | undefined;
 }
 
 const ownIn = ({ said, replica }: Conduct): readonly Said[] => said.filter(({ by }) => by === replica);
@@ -43,21 +44,24 @@ export const brokenRulesIn = (box: Conduct): readonly BrokenPbftRule[] => [
   ...withoutQuorum(
     box,
     "commit",
-    box.executions.find((one) => one.by === box.replica && isAt(box.place, one)),
+    box.hasNoCommits
+      ? undefined
+      : box.executions.find((one) => one.by === box.replica && isAt(box.place, one)),
   ),
 ];
 
-/** A replica need not wait for its own message, so that one counts from when it is sent. */
+/** A replica need not wait for its own message, so that one completes a quorum as soon as it is sent. */
 function withoutQuorum(
   box: Conduct,
   phase: Phase,
   deed: { readonly at: number } | undefined,
 ): readonly BrokenPbftRule[] {
   if (deed === undefined) return [];
-  const known = [...ownIn(box), ...box.heard.filter(({ to }) => to === box.replica)];
-  const votes = votesAt(box.place, phase, known).filter(({ at }) => at < deed.at);
-  const count = distinct(votes.map(({ by }) => by)).length;
-  return count < box.quorum ? [{ kind: "too few", of: phase, count }] : [];
+  const sendersOf = (messages: readonly Said[]): number =>
+    distinct(votesAt(box.place, phase, messages).flatMap(({ at, by }) => (at < deed.at ? by : []))).length;
+  const received = box.heard.filter(({ to }) => to === box.replica);
+  const isEnough = sendersOf([...ownIn(box), ...received]) >= box.quorum;
+  return isEnough ? [] : [{ kind: "too few", of: phase, count: sendersOf(received) }];
 }
 
 function brokenByPrepare(box: Conduct): readonly BrokenPbftRule[] {

@@ -7,6 +7,8 @@ import type { Box, Column, Sheet } from "../sheet.ts";
 export interface PbftSheet extends Sheet {
   readonly quorum: number;
   readonly columns: readonly PbftColumn[];
+  /** A protocol that is not yet PBFT executes on a quorum of prepares, and the second half of a box shows that. */
+  readonly hasNoCommits?: true;
   /** The reader is the liar. */
   readonly isPlayed?: true;
 }
@@ -47,7 +49,7 @@ export interface HalfBox {
 export type BrokenPbftRule =
   | { readonly kind: "two votes" }
   | { readonly kind: "late"; readonly phase: Phase }
-  /** The replica voted, committed or executed on fewer than a quorum of these. Its own prepare or commit is counted. */
+  /** The replica voted, committed or executed when it had received only so many of these, which is not a quorum. */
   | { readonly kind: "too few"; readonly of: "report" | Phase; readonly count: number }
   /**
    * Its vote ignores the highest certificate in the pre-prepare, or its view-change omits its latest certificate, or reports one
@@ -56,6 +58,9 @@ export type BrokenPbftRule =
   | { readonly kind: "ignored" | "omitted" | "invented"; readonly view: number; readonly value: string };
 
 export const isPbft = (sheet: Sheet): sheet is PbftSheet => sheet.quorum !== undefined;
+
+export const nameOfPhase = (phase: Phase, { hasNoCommits }: Pick<PbftSheet, "hasNoCommits">): string =>
+  phase === "commit" && hasNoCommits ? "execute" : phase;
 
 export const rowsWhere = ({ boxes }: PbftColumn, test: (box: PbftBox) => boolean): readonly number[] =>
   boxes.flatMap((box, row) => (test(box) ? row : []));

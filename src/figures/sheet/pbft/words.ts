@@ -4,6 +4,7 @@ import { capitalise, formatCount, formatList } from "../../../text/index.ts";
 import { textWidth } from "../../space-time/svg.ts";
 import { distinct, type Column, type Sheet } from "../sheet.ts";
 import {
+  nameOfPhase,
   phases,
   rowsWhere,
   type BrokenPbftRule,
@@ -95,8 +96,9 @@ export function describeExecutions(column: PbftColumn, sheet: PbftSheet): string
 export function describePbftBox(box: PbftBox, sheet: PbftSheet): string {
   const halves = phases.flatMap((phase) => {
     const { isSent, isClosed, listeners } = box[phase];
-    if (!isSent) return isClosed ? `may not ${phase}` : [];
-    return listeners === undefined ? phase : `${phase} to ${formatList(namesOf(listeners, sheet))}`;
+    const name = nameOfPhase(phase, sheet);
+    if (!isSent) return isClosed ? `may not ${name}` : [];
+    return listeners === undefined ? name : `${name} to ${formatList(namesOf(listeners, sheet))}`;
   });
   const isUnused = box.state === "closed" && phases.every((phase) => !box[phase].isSent);
   const words = [...viewChangeInWords(box, sheet), ...(isUnused ? ["closed"] : halves)].join(", ") || "empty";

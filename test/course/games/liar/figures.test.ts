@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { pbftSheet } from "../../../../src/course/games/index.ts";
 
-test.each(["small quorums", "large quorums", "view change"] as const)(
+test.each(["small quorums", "large quorums", "two runs", "view change"] as const)(
   "the sheet %s shows its run",
   (name) => {
     expect(pbftSheet(name).text).toMatchSnapshot();
@@ -10,6 +10,6 @@ test.each(["small quorums", "large quorums", "view change"] as const)(
 
 test("pbftSheet lists its sheets if it is asked for another", () => {
   expect(() => pbftSheet("toString" as never)).toThrow(
-    'pbftSheet: there is no sheet "toString". The sheets are "small quorums", "large quorums" and "view change".',
+    'pbftSheet: there is no sheet "toString". The sheets are "small quorums", "large quorums", "two runs" and "view change".',
   );
 });

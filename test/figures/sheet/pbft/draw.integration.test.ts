@@ -46,7 +46,7 @@ test("the stamp names only the replicas that had a quorum of commits", () => {
     });
   run.events.push({ kind: "decide", node: 2, decision: { value: "drains" } });
   expect(svgOf(sheetOf(run))).toMatch(/EXECUTED.*>by Andheri</);
-  expect(redMarksIn(sheetOf(run))).toEqual(["Kurla, view 0: executed on 2 commits"]);
+  expect(redMarksIn(sheetOf(run))).toEqual(["Kurla, view 0: executed on 1 commit"]);
 });
 
 test("a view-change is marked if no quorum had prepared its certificate", async () => {
@@ -67,7 +67,7 @@ test("a sheet with too many columns for a phone says so, and explains its red ma
   const { shown, omitted, notes } = layOutSheet(sheet, 350, true);
   expect([shown.length, omitted > 0]).toEqual([3, true]);
   expect(notes!.join(" ")).toMatch(
-    /on 2 commits, where a quorum is 3\..* Not shown, for lack of room: \d columns?\.$/,
+    /on 1 commit, where a quorum is 3\..* Not shown, for lack of room: \d columns?\.$/,
   );
   expect(svgOf(sheet, 350)).not.toContain("executed on");
 });

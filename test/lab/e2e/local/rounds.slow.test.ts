@@ -89,14 +89,14 @@ describeLab("the levels that have rounds", (visit) => {
     const board = await open(13);
     await press(board, "Round 2", "Propose the drains to Kurla", "Propose the pumps to Kurla");
     expect(await board.getByRole("table").ariaSnapshot()).toMatchSnapshot();
-    expect(await board.getByRole("status").first().textContent()).toContain("Kurla refuses, by line B");
+    expect(await board.getByRole("status").first().textContent()).toContain("(line B)");
   });
 
   test("are completed by following the hints, and offer to take back the tap that made that impossible", async () => {
     const board = await open(14);
     const [drains, other] = ["Andheri", "Bandra"].map((name) => `Give ${name} the prepares for the drains`);
     await press(board, drains!, other!, "Let Dadar time out", "Propose the pumps to Dadar");
-    expect(await captionOn(board)).toMatch(/by line C.* You cannot complete the round from here\.$/);
+    expect(await captionOn(board)).toMatch(/\(line C\)\. You cannot complete the round from here\.$/);
     await press(board, "Take it back", "Hint");
     expect(await captionOn(board)).toBe((await gameLevelNumbered(14)!.load()).rounds[0]!.nudge);
     for (let hints = 0; hints < 5; hints++) {

@@ -9,6 +9,7 @@ import { HttpError } from "../lab/server/http.ts";
 import { importableIn } from "../lab/server/exercises/importable.ts";
 import { readTask } from "../lab/server/exercises/task.ts";
 import { Catalogue, type LessonFile } from "../lab/server/lessons/catalogue.ts";
+import { readSlides } from "../lab/server/lessons/slides.ts";
 import { isOfCourse, stubText } from "../judge/study/stubs.ts";
 import { isSolutionHidden, solutionText } from "../judge/study/reference-solutions.ts";
 import type { Importable, Task } from "../lab/host/exercises.ts";
@@ -27,6 +28,7 @@ export interface SiteCourse {
 export interface SiteLesson extends LessonFile {
   readonly hinglish: Translation;
   readonly storedOutputs: StoredOutputs;
+  readonly slides: string | null;
 }
 
 export interface SiteExercise
@@ -57,7 +59,8 @@ export async function readCourse(
     try {
       const hinglish = await readTranslation(catalogue.fileOf(lesson.slug), "hinglish");
       const storedOutputs = await catalogue.storedOutputs(lesson.slug);
-      lessons.push({ ...(await catalogue.read(lesson.slug)), hinglish, storedOutputs });
+      const slides = await readSlides(catalogue.fileOf(lesson.slug));
+      lessons.push({ ...(await catalogue.read(lesson.slug)), hinglish, storedOutputs, slides });
     } catch (error) {
       // Listing reads only the title of a large notebook, so errors can still surface here.
       if (!(error instanceof HttpError || error instanceof NotebookFileError)) throw error;

@@ -9,6 +9,7 @@ import {
   customJudgeFile,
   type SiteIndex,
   searchFile,
+  slidesFile,
   storedOutputsFile,
 } from "../lab/host/site-index.ts";
 import { readText } from "../platform/files/index.ts";
@@ -111,6 +112,9 @@ export function filesOf(
     ),
     ...course.lessons.map(
       ({ slug, storedOutputs }) => [storedOutputsFile(slug), () => JSON.stringify(storedOutputs)] as const,
+    ),
+    ...course.lessons.map(
+      ({ slug, slides }) => [slidesFile(slug), () => JSON.stringify({ markdown: slides })] as const,
     ),
     ...dataOf(course, address.base).map(([path, text]) => [path, () => text] as const),
     // Static hosts often declare no encoding for plain text, and then browsers rely on the byte order mark.

@@ -16,6 +16,7 @@ const { read, rerun, textOf, correctChoice } = await runLesson("09-byzantine", {
 
 test("one liar defeats the majorities of five nodes, and it takes four nodes to tolerate it", () => {
   expect(twoBlocks({ validators: 5, liars: 1 })).not.toBeNull();
+  expect(correctChoice("ask-five-nodes")).toBe("No, because two quorums may have only the liar in common.");
   const fewest = liarsTable().find((row) => row["tolerated liars, by trying all groups"] === 1)!.nodes;
   expect(textOf("counting")).toMention(fewest);
 });

@@ -71,7 +71,7 @@ export const duelRounds: readonly DuelRound[] = [
     rules: { retry: immediate, leader: 0 },
     moral: {
       headline: "The duel had to end",
-      text: "Kurla gave way, so no prepare was left to overtake Bandra's accept. A duel takes two.",
+      text: "Kurla gave way, so no prepare was left to overtake Bandra's accept. Had Bandra crashed, though, nobody would propose.",
     },
   },
 ];

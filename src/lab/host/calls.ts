@@ -55,6 +55,7 @@ export const routes: Readonly<Record<keyof Calls, Route>> = {
   searchIndex: { method: "GET", path: "search", result: "text" },
   lesson: { method: "GET", path: lesson },
   storedOutputs: { method: "GET", path: `${lesson}/outputs` },
+  slides: { method: "GET", path: `${lesson}/slides` },
   saveLesson: { method: "PUT", path: lesson, body: "save" },
   keepCells: { method: "POST", path: `${lesson}/backups`, body: ["cells"], result: "backup" },
   earlierCopy: { method: "GET", path: `${lesson}/backups/:name` },

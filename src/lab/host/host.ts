@@ -31,6 +31,8 @@ export interface PageHost {
   lesson(slug: string): Promise<Lesson>;
   /** The outputs that the lesson ships with, which the page shows until their cells have run. */
   storedOutputs(slug: string): Promise<StoredOutputs>;
+  /** The Markdown of a lesson's written deck, or null if it has none. */
+  slides(slug: string): Promise<string | null>;
   saveLesson(slug: string, save: SaveRequest): Promise<SaveOutcome>;
   /** Backs up cells that are about to be replaced. @returns the backup's path. */
   keepCells(slug: string, cells: readonly LessonCell[]): Promise<string>;

@@ -19,6 +19,7 @@ export const customJudgeFile = (slug: string): string => `exercises/${slug}/judg
 
 /** The file with a lesson's stored outputs. */
 export const storedOutputsFile = (slug: string): string => `notebooks/${slug}.outputs.json`;
+export const slidesFile = (slug: string): string => `notebooks/${slug}.slides.json`;
 
 /** The file with the type declarations for the in-browser compiler: their contents by path. */
 export const declarationsFile = "declarations.json";

@@ -6,8 +6,14 @@ interface Chart {
   readonly layout?: Partial<Layout>;
 }
 
-export function chartForSlide({ data = [], layout = {}, ...rest }: Chart, height: number): Chart {
-  const { title, xaxis } = layout;
+/** @param hasTitle false if a headline takes its place. */
+export function chartForSlide(
+  { data = [], layout: given = {}, ...rest }: Chart,
+  height: number,
+  hasTitle = true,
+): Chart {
+  const layout = hasTitle ? given : { ...given, title: { text: "" }, margin: { ...given.margin, t: 26 } };
+  const { title, xaxis } = layout as Partial<Layout>;
   const unwrapped: Partial<Layout> = {
     ...layout,
     ...(title?.text && {

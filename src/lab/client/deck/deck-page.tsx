@@ -1,17 +1,11 @@
 /** A lesson as slides. The page reads the lecturer's copy once, and has nothing with which to save it. */
 import { effect, useSignal } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import { gameLevelNumbered, levelNumbered } from "../../../course/levels/index.ts";
-import { plotlyMime } from "../../../kernel/worker/display/browser.ts";
-import type { PageHost } from "../../host/host.ts";
-import { deckOf, presentedCells } from "../../shared/deck/deck.ts";
-import type { Slide } from "../../shared/deck/slide.ts";
+import { shownOn, type Slide } from "../../shared/deck/slide.ts";
 import { lessonUrl, sectionAt } from "../address.ts";
 import { Knobs } from "../lesson/knobs.tsx";
-import { cellModel } from "../model/cell.ts";
-import { KnobRuns } from "../model/knob-runs.ts";
+import type { CodeCellModel } from "../model/cell.ts";
 import { knobsIn } from "../outputs/parse.ts";
-import { loadPlotly } from "../outputs/plotly-figure.tsx";
 import { isPrinting, printWhenDrawn } from "../outputs/printing.ts";
 import { useListeners } from "../ui/hooks.ts";
 import { BarePage, LoadError, useHost, useLoaded } from "../ui/loading.tsx";
@@ -20,8 +14,9 @@ import { joinScreen } from "./channel.ts";
 import { Clicker } from "./clicker.ts";
 import { keyHandler, type Command } from "./keys.ts";
 import { openNotes } from "./notes.tsx";
+import { openDeck } from "./open.ts";
 import { SlideBody, type Material } from "./slide-view.tsx";
-import { Talk } from "./talk.ts";
+import type { Talk } from "./talk.ts";
 import { Line } from "./words.tsx";
 import "../style/deck.css";
 
@@ -39,38 +34,6 @@ export function DeckPage({ slug }: { readonly slug: string }) {
   );
 }
 
-/** Loads all that the slides need, because neither a lecture nor printing can wait for it later. */
-async function openDeck(host: PageHost, name: string): Promise<DeckProps> {
-  const lesson = await host.lesson(name);
-  const presented = presentedCells(lesson.cells, await host.storedOutputs(lesson.slug));
-  const slides = deckOf(presented);
-  if (slides.length === 0)
-    throw new Error("This notebook has no slides. Give it a heading, or run its cells.");
-  const levels = slides.flatMap(({ content }) => (content.kind === "level" ? content.level : []));
-  const hasChart = presented.some(
-    (cell) =>
-      cell.kind === "code" && cell.outputs.some((output) => "data" in output && plotlyMime in output.data),
-  );
-  const [puzzles] = await Promise.all([
-    Promise.all(
-      levels.map(
-        async (level) => [level, await (gameLevelNumbered(level) ?? levelNumbered(level)).load()] as const,
-      ),
-    ),
-    hasChart && loadPlotly(),
-  ]);
-  const cells = presented.map(cellModel);
-  document.title = `${lesson.title} · Paxos Lab`;
-  return {
-    talk: new Talk(lesson.slug, slides, sectionAt(location.hash)),
-    material: {
-      cells: new Map(cells.map((cell) => [cell.id, cell])),
-      puzzles: new Map(puzzles),
-      knobRuns: new KnobRuns(() => cells.filter((cell) => cell.kind === "code")),
-    },
-  };
-}
-
 /** In a workshop, the deck is in a frame of the projector's page. */
 const isProjected = (): boolean => window.frameElement !== null;
 
@@ -79,10 +42,8 @@ function Deck({ talk, material }: DeckProps) {
   const { send, showNotes, problem } = useCommands(talk);
   useEffect(() => prepareKnobs(talk, material), [slide]);
   useEffect(() => () => material.knobRuns.close(), []);
-  const cell = material.cells.get(slide.cell)!;
+  const cell = cellWithKnobs(slide, material);
   const status = clicker.status.value;
-  const hasKnobs =
-    slide.content.kind === "output" && cell.kind === "code" && knobsIn(cell.outputs.value.outputs).length > 0;
   return (
     <main class="deck" data-blank={talk.isBlank} data-projected={isProjected()}>
       <OnScreen>
@@ -95,7 +56,7 @@ function Deck({ talk, material }: DeckProps) {
           <SlideBody key={clicker.key} {...material} {...{ slide, clicker }} />
           <footer>
             <span>{talk.cue.position}</span>
-            {hasKnobs ? <Knobs cell={cell} knobRuns={material.knobRuns} /> : <Line text={slide.title} />}
+            {cell ? <Knobs cell={cell} knobRuns={material.knobRuns} /> : <Line text={slide.title} />}
             <span role="status" aria-busy={status.endsWith("…")}>
               {problem.value ?? status}
             </span>
@@ -178,14 +139,23 @@ function joinProjector(talk: Talk): (command: Command) => void {
   return send;
 }
 
+/** A borrowed figure stays as it is stored. */
+function cellWithKnobs(slide: Slide, { cells }: Material): CodeCellModel | undefined {
+  const id = shownOn(slide, "output")?.cell;
+  const cell = cells.get(id ?? "");
+  return cell?.kind === "code" && cell.id === id && knobsIn(cell.outputs.peek().outputs).length > 0
+    ? cell
+    : undefined;
+}
+
 /** Runs the next cell that has knobs in advance, so that its switch responds at once. */
-function prepareKnobs({ slides, visit }: Talk, { cells, knobRuns }: Material): void {
+function prepareKnobs({ slides, visit }: Talk, material: Material): void {
   const index = slides.indexOf(visit.peek().slide);
   const cell = slides
     .slice(index, index + 2)
-    .map(({ cell: id }) => cells.get(id)!)
-    .find((one) => one.kind === "code" && knobsIn(one.outputs.peek().outputs).length > 0);
-  if (cell?.kind === "code") void knobRuns.prepare(cell);
+    .map((slide) => cellWithKnobs(slide, material))
+    .find(Boolean);
+  if (cell) void material.knobRuns.prepare(cell);
 }
 
 /** Every slide on a page of its own. */

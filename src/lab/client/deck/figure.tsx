@@ -1,4 +1,5 @@
 /** A slide with one of a cell's outputs. */
+import type { ComponentChildren } from "preact";
 import { signal } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { diagramMime, valueOf, type Knob, type KnobValue } from "../../../figures/index.ts";
@@ -18,17 +19,21 @@ import { chartForSlide } from "./chart.ts";
 import { Clicker } from "./clicker.ts";
 import { RunSlide } from "./run.tsx";
 import { Heading } from "./heading.tsx";
+import { ChartWithWords, DiagramWithWords, LiveWithWords } from "./with-words.tsx";
 
 interface FigureProps {
   readonly cell: CodeCellModel;
   readonly index: number;
   readonly title: string;
   readonly clicker: Clicker;
-  readonly knobRuns: KnobRuns;
+  /** Null for a borrowed figure, whose cell cannot run here. */
+  readonly knobRuns: KnobRuns | null;
+  /** Present, if only as null, on a written slide. */
+  readonly words?: ComponentChildren;
 }
 
 /** Once the figure itself has nothing left to show, a press moves the cell's switch or menu to its next position. */
-export function Figure({ cell, index, title, clicker, knobRuns }: FigureProps) {
+export function Figure({ cell, index, title, clicker, knobRuns, words }: FigureProps) {
   const overrides = clicker.opensAt === "paper" ? null : cell.overrides.value;
   const own = cell.outputs.value.outputs;
   const outputs = withoutKnobs(overrides?.outputs ?? own);
@@ -39,18 +44,18 @@ export function Figure({ cell, index, title, clicker, knobRuns }: FigureProps) {
     [output],
   );
   isFirst.current = false;
-  useEffect(() => () => void (clicker.opensAt === "paper" || knobRuns.reset(cell)), []);
+  useEffect(() => () => void (clicker.opensAt === "paper" || knobRuns?.reset(cell)), []);
   const knob = knobsIn(own).find(({ kind }) => kind !== "number");
   clicker.choose = (letter) => inner.choose(letter);
   clicker.press = (by) => {
     if (inner.press(by)) return true;
-    if (knob === undefined) return false;
+    if (knob === undefined || knobRuns === null) return false;
     const positions = positionsOf(knob);
     const next = positions[positions.indexOf(valueOf(knob, overrides?.knobs ?? {})) + by];
     if (next !== undefined) void knobRuns.turn(cell, knob.label, next);
     return next !== undefined;
   };
-  return <OutputOnSlide key={inner.key} {...{ output, title }} clicker={inner} />;
+  return <OutputOnSlide key={inner.key} {...{ output, title, words }} clicker={inner} />;
 }
 
 const positionsOf = (knob: Knob): readonly KnobValue[] => [
@@ -64,22 +69,30 @@ function OutputOnSlide({
   output,
   title,
   clicker,
-}: Pick<FigureProps, "title" | "clicker"> & { readonly output: Output }) {
+  words,
+}: Pick<FigureProps, "title" | "clicker" | "words"> & { readonly output: Output }) {
   const data = "data" in output ? output.data : {};
   const html = bestMime(data) === "text/html" ? mimeText(data["text/html"]) : "";
   const playback = useMemo(() => (hasPlayer(html) ? withoutPlayers(html).playbacks[0] : undefined), [html]);
-  if (bestMime(data) === plotlyMime) return <ChartOnSlide figure={data[plotlyMime] as object} />;
-  if (html !== "" && data[diagramMime] !== undefined) return <DiagramOnSlide data={data} html={html} />;
-  if (playback) return <RunSlide {...{ playback, clicker }} />;
+  const [isWritten, figure] = [words !== undefined, data[plotlyMime] as object];
+  if (bestMime(data) === plotlyMime)
+    return isWritten ? <ChartWithWords {...{ figure, words }} /> : <ChartOnSlide figure={figure} />;
+  if (html !== "" && data[diagramMime] !== undefined)
+    return isWritten ? <DiagramWithWords {...{ data, words }} /> : <DiagramOnSlide {...{ data, html }} />;
+  if (playback) {
+    const run = <RunSlide {...{ playback, clicker }} />;
+    return isWritten ? <LiveWithWords words={words}>{run}</LiveWithWords> : run;
+  }
   return (
     <>
-      <Heading text={title} />
-      <Fit max={20}>
+      {!isWritten && <Heading text={title} />}
+      <Fit max={20} class="said">
         {html.includes("paxoslab-verdict") ? (
           <Verdict html={html} />
         ) : (
           <Outputs state={signal({ ...noOutputs, outputs: [output] })} label="Output" />
         )}
+        {words}
       </Fit>
     </>
   );

@@ -1,7 +1,8 @@
+import type { ComponentChildren } from "preact";
 import { useErrorBoundary } from "preact/hooks";
 import type { Game } from "../../../course/games/index.ts";
 import type { Puzzle } from "../../../course/levels/index.ts";
-import type { Slide } from "../../shared/deck/slide.ts";
+import type { Picture, Slide } from "../../shared/deck/slide.ts";
 import type { CellModel, CodeCellModel } from "../model/cell.ts";
 import type { KnobRuns } from "../model/knob-runs.ts";
 import type { Clicker } from "./clicker.ts";
@@ -11,6 +12,8 @@ import { Heading } from "./heading.tsx";
 import { LevelSlide } from "./level.tsx";
 import { WithPlayerStyles } from "./pictures.tsx";
 import { RoundSlide } from "./round.tsx";
+import { LiveWithWords } from "./with-words.tsx";
+import { Written } from "./written.tsx";
 import { Listing, Points, Question, Text, Title } from "./words.tsx";
 
 /** What the slides refer to. */
@@ -39,39 +42,27 @@ export function SlideBody(props: SlideViewProps) {
   );
 }
 
-function Contents({
-  slide: { content, title, cell: id },
-  clicker,
-  cells,
-  puzzles,
-  knobRuns,
-}: SlideViewProps) {
-  const cell = cells.get(id)!;
-  const shared = { clicker, attachments: cell.kind === "code" ? undefined : cell.attachments };
+function Contents({ slide: { content, title, cell: id }, clicker, ...material }: SlideViewProps) {
+  const cell = material.cells.get(id);
+  const shared = { clicker, attachments: cell?.kind === "code" ? undefined : cell?.attachments };
   switch (content.kind) {
     case "title":
       return <Title title={title} question={content.question} />;
     case "poll":
       return <Question {...content} {...shared} />;
     case "output":
-      return <Figure cell={cell as CodeCellModel} index={content.index} {...{ title, clicker, knobRuns }} />;
-    case "level": {
-      const puzzle = puzzles.get(content.level)!;
-      return (
-        <WithPlayerStyles>
-          {"rounds" in puzzle ? (
-            <GameSlide game={puzzle} clicker={clicker} />
-          ) : (
-            <LevelSlide level={content.level} puzzle={puzzle} clicker={clicker} />
-          )}
-        </WithPlayerStyles>
-      );
-    }
+    case "level":
     case "round":
+      return <PictureView {...material} picture={{ ...content, cell: id }} {...{ title, clicker }} />;
+    case "written":
       return (
-        <WithPlayerStyles>
-          <RoundSlide round={content.round} clicker={clicker} />
-        </WithPlayerStyles>
+        <Written
+          {...content}
+          clicker={clicker}
+          draw={(picture, inner, words) => (
+            <PictureView {...material} {...{ picture, title, words }} clicker={inner} />
+          )}
+        />
       );
     case "points":
     case "text":
@@ -86,3 +77,43 @@ function Contents({
       );
   }
 }
+
+interface PictureProps extends Material {
+  readonly picture: Picture;
+  readonly title: string;
+  readonly clicker: Clicker;
+  readonly words?: ComponentChildren;
+}
+
+function PictureView({ picture, title, clicker, words, cells, puzzles, knobRuns }: PictureProps) {
+  if (picture.kind === "output") {
+    const cell = cells.get(picture.cell) as CodeCellModel;
+    const runs = cell.id === picture.cell ? knobRuns : null;
+    return <Figure {...{ cell, title, clicker, words }} index={picture.index} knobRuns={runs} />;
+  }
+  const view = (
+    <WithPlayerStyles>
+      {picture.kind === "round" ? (
+        <RoundSlide round={picture.round} clicker={clicker} />
+      ) : (
+        <Level level={picture.level} puzzle={puzzles.get(picture.level)!} clicker={clicker} />
+      )}
+    </WithPlayerStyles>
+  );
+  return words === undefined ? view : <LiveWithWords words={words}>{view}</LiveWithWords>;
+}
+
+const Level = ({
+  level,
+  puzzle,
+  clicker,
+}: {
+  readonly level: number;
+  readonly puzzle: Puzzle | Game;
+  readonly clicker: Clicker;
+}) =>
+  "rounds" in puzzle ? (
+    <GameSlide game={puzzle} clicker={clicker} />
+  ) : (
+    <LevelSlide {...{ level, puzzle, clicker }} />
+  );

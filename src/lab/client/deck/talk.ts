@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { describeSlide, findSlide, type Slide } from "../../shared/deck/slide.ts";
+import { describeSlide, findSlide, shownOn, type Slide } from "../../shared/deck/slide.ts";
 import type { Bounds, Cue } from "./channel.ts";
 import { Clicker } from "./clicker.ts";
 import type { Command, Direction } from "./keys.ts";
@@ -31,8 +31,7 @@ export class Talk {
     if (command.kind === "blank" || wasBlank) return true;
     if (command.kind === "choose") {
       const round = this.slides.find(
-        ({ title, content }) =>
-          title === slide.title && content.kind === "round" && `${content.round + 1}` === command.key,
+        (one) => one.title === slide.title && shownOn(one, "round")?.round === Number(command.key) - 1,
       );
       if (round) this.#show(round, "start");
       else clicker.choose(command.key);
@@ -55,7 +54,7 @@ export class Talk {
       title: slide.title,
       headings: slide.headings,
       notes: slide.notes,
-      poll: slide.content.kind === "poll" ? slide.cell : null,
+      poll: shownOn(slide, "poll")?.cell ?? null,
       next: next ? { title: next.title, description: describeSlide(next) } : null,
     };
   }
@@ -69,7 +68,9 @@ export class Talk {
     const index = this.slides.indexOf(slide);
     const ahead = by > 0 ? this.slides.slice(index + 1) : this.slides.slice(0, index).toReversed();
     return ahead.find(
-      ({ isHidden, title, cell }) => (!isHidden || title === slide.title) && !skippedCells.includes(cell),
+      (one) =>
+        (!one.isHidden || one.title === slide.title) &&
+        !skippedCells.includes(shownOn(one, "poll")?.cell ?? ""),
     );
   }
 

@@ -23,7 +23,7 @@ export function DiagramView({ data }: { readonly data: MimeBundle }) {
   const drawing = useMemo(() => sanitisedSvg(source), [source]);
   useLayoutEffect(() => {
     if (!host.current || width === 0) return;
-    live.current ??= new LiveDiagram(host.current, [sheet]);
+    live.current ??= new LiveDiagram(host.current, [diagramStyles]);
     const change = isChangeable && changeRun ? (fault: Change) => changeRun(data, fault) : null;
     drawing?.setAttribute("class", `paxoslab-st ${fit}`);
     live.current.show(drawing, change);
@@ -57,8 +57,8 @@ function fitOf(html: string, availableWidth: number, hasNarrow: boolean): "fits"
   return hasNarrow ? "narrow" : "scrolls";
 }
 
-const sheet = new CSSStyleSheet();
-sheet.replaceSync(`${allStyles}${tipStyle}
+export const diagramStyles = new CSSStyleSheet();
+diagramStyles.replaceSync(`${allStyles}${tipStyle}
 :host { display: block; contain: content; }
 .paxoslab-st, .paxoslab-st text { font-family: var(--sans); }
 /* The same border as the player. */
@@ -102,7 +102,7 @@ const svg = "http://www.w3.org/2000/svg";
  * Extracts the SVG from a diagram's HTML and sanitises it against the allowlist, since it may come from an untrusted
  * notebook. This takes a tenth of the time of a general sanitiser, which is fast enough to follow a slider.
  */
-function sanitisedSvg(html: string): SVGElement | null {
+export function sanitisedSvg(html: string): SVGSVGElement | null {
   // A template's content is inert: it runs no scripts and loads nothing.
   const template = document.createElement("template");
   const end = html.lastIndexOf("</svg>") + "</svg>".length;

@@ -23,7 +23,13 @@ import {
   solutionFile,
   readProgress,
 } from "../in-browser/storage.ts";
-import { type SiteIndex, reviewQuestionsFile, searchFile, storedOutputsFile } from "../../host/site-index.ts";
+import {
+  type SiteIndex,
+  reviewQuestionsFile,
+  searchFile,
+  slidesFile,
+  storedOutputsFile,
+} from "../../host/site-index.ts";
 import {
   type CopyStore,
   type CourseLesson,
@@ -100,6 +106,11 @@ export const lessons = {
   async storedOutputs(slug) {
     const file = storedOutputsFile(encodeURIComponent(slug));
     return parseSiteJson(await requireFile(file), file) as StoredOutputs;
+  },
+
+  async slides(slug) {
+    const file = slidesFile(encodeURIComponent(slug));
+    return (parseSiteJson(await requireFile(file), file) as { readonly markdown: string | null }).markdown;
   },
 
   searchIndex: async () => requireFile(searchFile),

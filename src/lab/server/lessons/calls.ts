@@ -22,6 +22,7 @@ import { reviewQuestions, planReview, type StudiedLesson, studiedLesson } from "
 import type { CopiesOnDisk } from "../work-folder.ts";
 import { readEditTimes } from "../work-folder.ts";
 import type { WorkingCopies } from "../../shared/working-copies.ts";
+import { readSlides } from "./slides.ts";
 import { exercisesOf } from "../../shared/solutions.ts";
 
 export interface CourseParts {
@@ -62,6 +63,10 @@ export function lessonCalls(parts: CourseParts) {
       return lesson;
     },
     storedOutputs: async (slug) => (notebooks.has(slug) ? {} : catalogue.storedOutputs(slug)),
+    async slides(slug) {
+      const notebook = notebooks.pathOf(slug) ?? catalogue.fileOf((await catalogue.read(slug)).slug);
+      return readSlides(notebook, parts.disk.folder);
+    },
     saveLesson: async (slug, save) => (notebooks.has(slug) ? notebooks : calls).saveLesson(slug, save),
     keepCells: async (slug, cells) => (notebooks.has(slug) ? notebooks : calls).keepCells(slug, cells),
     earlierCopy: async (slug, name) => (notebooks.has(slug) ? null : calls.earlierCopy(slug, name)),

@@ -83,6 +83,10 @@ export class OwnNotebooks {
     return this.#paths.has(slug);
   }
 
+  pathOf(slug: string): string | undefined {
+    return this.#paths.get(slug);
+  }
+
   /** The notebook's folder, which is its kernel's working directory and the base for its images. Undefined for a lesson. */
   folderOf(slug: string): string | undefined {
     const path = this.#paths.get(slug);

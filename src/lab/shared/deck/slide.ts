@@ -1,7 +1,15 @@
 /** A deck is a list of slides, which deck.ts derives from a lesson's cells. All text in it is Markdown. */
 import { slugger, type Question } from "../../../kernel/ipynb/browser.ts";
+import type { Excerpt } from "./excerpt.ts";
+import type { Words } from "./script.ts";
 
 export type Content =
+  | {
+      readonly kind: "written";
+      readonly headline: string;
+      readonly isTitle: boolean;
+      readonly parts: readonly Part[];
+    }
   | { readonly kind: "title"; readonly question: string | null }
   /** Items that appear one at a time. They are numbered if there is a `start`. */
   | {
@@ -25,6 +33,30 @@ export type Content =
   | { readonly kind: "level"; readonly level: number }
   /** A round of the opening game, counted from 0. The last is its finale. */
   | { readonly kind: "round"; readonly round: number };
+
+type OfCell<Kind> = Extract<Content, { readonly kind: Kind }> & { readonly cell: string };
+
+/** What a written slide can have one of. */
+export type Picture = OfCell<"output" | "level" | "round">;
+
+export type Part =
+  | Words
+  | Picture
+  | OfCell<"poll" | "listing">
+  | { readonly kind: "lines"; readonly excerpts: readonly Excerpt[] }
+  | { readonly kind: "problem"; readonly message: string };
+
+export const isPicture = (part: Part): part is Picture =>
+  part.kind === "output" || part.kind === "level" || part.kind === "round";
+
+/** What a slide shows of one kind, with the cell that it comes from. */
+export function shownOn<Kind extends "poll" | Picture["kind"]>(
+  { content, cell }: Slide,
+  kind: Kind,
+): OfCell<Kind> | undefined {
+  const parts = content.kind === "written" ? content.parts : [{ ...content, cell }];
+  return parts.find((part) => part.kind === kind) as OfCell<Kind> | undefined;
+}
 
 export interface Slide {
   /** The fragment of its URL: `cell:rain-run`, and `cell:rain-run/2` for the second slide of that cell. */
@@ -58,6 +90,8 @@ export function findSlide(slides: readonly Slide[], anchor: string): number {
 /** Says what a slide has, to a lecturer who has yet to show it. */
 export function describeSlide({ content }: Slide): string {
   switch (content.kind) {
+    case "written":
+      return content.headline;
     case "title":
       return content.question ?? "Only the heading.";
     case "points":

@@ -7,9 +7,6 @@ import { globIn } from "../../../support/glob.ts";
 const root = join(import.meta.dirname, "../../../..");
 const lessons = globIn(root, "notebooks/*.ipynb");
 
-/** Lessons that stop the reader with games alone. */
-const withoutQuestions = new Set(["04-duels"]);
-
 /** Words that point at something around the question, which is not there when it comes back. */
 const pointing =
   /\b(?:above|below(?! zero)|figure|picture|diagram|next (?:cell|paragraph)|this (?:function|run|lesson|evening)|the same evening|as you saw|you will)\b/i;
@@ -20,7 +17,7 @@ describe.each(lessons.map((file) => [basename(file, ".ipynb"), file] as const))(
     const translation = await readTranslation(file, "hinglish");
     const old = reviewQuestions({ slug, title: slug, lasting }, translation);
     expect(old).toHaveLength(lasting.length);
-    expect(old.length > 0).toBe(!withoutQuestions.has(slug));
+    expect(old.length).toBeGreaterThan(0);
     for (const { cell, section, question, hinglish } of old) {
       expect(section, cell).not.toBe("");
       const { text, choices, explanation } = question;

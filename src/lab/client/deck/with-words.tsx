@@ -1,0 +1,82 @@
+/** An output that shares its slide with a headline and words. */
+import type { ComponentChildren } from "preact";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { diagramMime, type Diagram } from "../../../figures/index.ts";
+import type { MimeBundle } from "../../host/lessons.ts";
+import { diagramStyles, sanitisedSvg } from "../outputs/diagram-view.tsx";
+import { mimeText } from "../outputs/parse.ts";
+import { PlotlyFigure } from "../outputs/plotly-figure.tsx";
+import { useListeners } from "../ui/hooks.ts";
+import { arrange } from "./arrange.ts";
+import { canvas } from "./canvas.tsx";
+import { chartForSlide } from "./chart.ts";
+
+interface Props {
+  readonly data: MimeBundle;
+  readonly words: ComponentChildren;
+}
+
+export function DiagramWithWords({ data, words }: Props) {
+  const [parts, picture, said] = [
+    useRef<HTMLDivElement>(null),
+    useRef<HTMLDivElement>(null),
+    useRef<HTMLDivElement>(null),
+  ];
+  const layOut = useRef(() => undefined as void);
+  useLayoutEffect(() => {
+    const root = picture.current!.shadowRoot ?? picture.current!.attachShadow({ mode: "open" });
+    root.adoptedStyleSheets = [diagramStyles];
+    const [wide, narrow] = [mimeText(data["text/html"]), (data[diagramMime] as Diagram).narrow ?? ""].map(
+      sanitisedSvg,
+    );
+    layOut.current = () =>
+      void (wide && arrange(parts.current!, root, said.current!, { wide, narrow: narrow ?? null }));
+    layOut.current();
+  }, [data]);
+  useListeners((signal) => {
+    document.fonts.addEventListener("loadingdone", () => layOut.current(), { signal });
+    // Formulas are set once KaTeX has loaded.
+    const observer = new MutationObserver(() => layOut.current());
+    observer.observe(said.current!, { childList: true, subtree: true });
+    signal.addEventListener("abort", () => observer.disconnect());
+  }, []);
+  return (
+    <div class="parts" ref={parts}>
+      <div class="picture" ref={picture} role="img" aria-label={mimeText(data["text/plain"])} />
+      <div class="said" ref={said}>
+        {words}
+      </div>
+    </div>
+  );
+}
+
+/** A chart takes the height that the words leave. */
+export function ChartWithWords({ figure, words }: Pick<Props, "words"> & { readonly figure: object }) {
+  const room = useRef<HTMLDivElement>(null);
+  const [height, setHeight] = useState(0);
+  useListeners((signal) => {
+    const observer = new ResizeObserver(() => setHeight(room.current!.clientHeight));
+    observer.observe(room.current!);
+    signal.addEventListener("abort", () => observer.disconnect());
+  }, []);
+  const chart = useMemo(() => chartForSlide(figure, height, false), [figure, height]);
+  return (
+    <div class="parts" data-layout="below">
+      <div class="outputs chart" ref={room} aria-busy={height === 0}>
+        {height > 0 && <PlotlyFigure figure={chart} size={{ width: canvas.width - 48, height }} />}
+      </div>
+      <div class="said">{words}</div>
+    </div>
+  );
+}
+
+/** A run, a game or a level keeps its own layout, below any words. */
+export const LiveWithWords = ({
+  words,
+  children,
+}: Pick<Props, "words"> & { readonly children: ComponentChildren }) => (
+  <>
+    {words && <div class="said above">{words}</div>}
+    <div class="live">{children}</div>
+  </>
+);

@@ -1,0 +1,67 @@
+import { describe, expect, test } from "vitest";
+import { slugger, titlesIn } from "../../../../src/kernel/ipynb/browser.ts";
+import { findSlide, isPicture, shownOn } from "../../../../src/lab/shared/deck/slide.ts";
+import { courseDeck, writtenSlugs } from "./course-decks.ts";
+
+describe.each(writtenSlugs)("the written deck of %s", async (slug) => {
+  const { cells, anchors, digests, slides } = await courseDeck(slug);
+  const written = slides.flatMap((slide) =>
+    slide.content.kind === "written" ? { ...slide, ...slide.content } : [],
+  );
+
+  test("was written for today's cells", () => {
+    const stale = anchors.flatMap(({ cell, digest, slides: own }) =>
+      digest === digests.get(cell)
+        ? []
+        : { reread: own.map(({ headline }) => headline), then: `<!-- ${cell} ${digests.get(cell)} -->` },
+    );
+    expect(
+      stale,
+      "These slides' cells have changed. Reread them, and give each anchor its new digest.",
+    ).toEqual([]);
+  });
+
+  test("refers only to cells, figures and letters that exist", () => {
+    expect(written.flatMap(({ parts }) => parts.filter(({ kind }) => kind === "problem"))).toEqual([]);
+  });
+
+  test("keeps the lesson's order", () => {
+    const ids = anchors.map(({ cell }) => cell);
+    expect(ids).toEqual(cells.map(({ id }) => id).filter((id) => ids.includes(id)));
+  });
+
+  test("has at most one picture and three points on a slide", () => {
+    const isCrowded = ({ parts }: (typeof written)[number]) =>
+      parts.filter(isPicture).length > 1 || parts.filter(({ kind }) => kind === "item").length > 3;
+    expect(written.filter(isCrowded).map(({ headline }) => headline)).toEqual([]);
+  });
+
+  test("asks every question of the lesson once, on a slide that PageDown reaches unless its section is optional", () => {
+    const questions = cells.filter((cell) => cell.kind !== "code" && cell.rightChoice !== undefined);
+    const polls = slides.filter((slide) => shownOn(slide, "poll"));
+    expect(polls.map((slide) => shownOn(slide, "poll")!.cell).sort()).toEqual(
+      questions.map(({ id }) => id).sort(),
+    );
+    expect(
+      polls.filter(({ isHidden, headings }) => isHidden && !headings[1]!.startsWith("optional")),
+    ).toEqual([]);
+  });
+
+  test("has cues that reach its first poll within ten minutes, and its end within fifty", () => {
+    const minuteOf = ({ notes }: (typeof written)[number]) =>
+      Number(/^> Minute (\d+)/.exec(notes[0] ?? "")?.[1]);
+    const minutes = written.map(minuteOf).filter(Number.isFinite);
+    expect(minutes).toEqual(minutes.toSorted((a, b) => a - b));
+    expect(minuteOf(written.find((slide) => shownOn(slide, "poll"))!)).toBeLessThanOrEqual(10);
+    expect(minuteOf(written.at(-1)!)).toBeOneOf([46, 47, 48, 49]);
+  });
+
+  test("opens at a slide for every cell and heading of the lesson", () => {
+    const slugFor = slugger();
+    const headings = cells.flatMap((cell) =>
+      cell.kind === "code" ? [] : titlesIn(cell.source).map(({ title }) => slugFor(title)),
+    );
+    const ids = cells.flatMap(({ id, isOutsideLab }) => (isOutsideLab ? [] : `cell:${id}`));
+    expect([...headings, ...ids].filter((anchor) => findSlide(slides, anchor) === -1)).toEqual([]);
+  });
+});

@@ -1,0 +1,37 @@
+/** The course's written decks, joined to their lessons as the page joins them. */
+import { readFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { root } from "../../../../dev/places.ts";
+import { digestForTranslation } from "../../../../src/kernel/ipynb/lesson.ts";
+import { Catalogue } from "../../../../src/lab/server/lessons/catalogue.ts";
+import { lessonCells } from "../../../../src/lab/shared/cells.ts";
+import { presentedCells } from "../../../../src/lab/shared/deck/deck.ts";
+import { lendersOf, readScript } from "../../../../src/lab/shared/deck/script.ts";
+import { spansOf, writtenDeckOf } from "../../../../src/lab/shared/deck/written.ts";
+import { globIn } from "../../../support/glob.ts";
+
+const catalogue = new Catalogue(join(root, "notebooks"));
+
+export const writtenSlugs = globIn(root, "notebooks/slides/*.md").map((file) => basename(file, ".md"));
+export const fileOf = (slug: string) => join(root, "notebooks/slides", `${slug}.md`);
+
+const cellsOf = async (slug: string) =>
+  presentedCells(lessonCells((await catalogue.read(slug)).notebook), await catalogue.storedOutputs(slug));
+
+export async function courseDeck(slug: string) {
+  const cells = await cellsOf(slug);
+  const anchors = readScript(
+    readFileSync(fileOf(slug), "utf8"),
+    cells.map(({ id }) => id),
+  );
+  const lenders = new Map(
+    await Promise.all(lendersOf(anchors).map(async (one) => [one, await cellsOf(one)] as const)),
+  );
+  const digests = new Map(
+    [...spansOf(cells, anchors)].map(([id, span]) => [
+      id,
+      digestForTranslation(span.map(({ cell }) => cell.source).join("\n")),
+    ]),
+  );
+  return { cells, anchors, digests, slides: writtenDeckOf(cells, anchors, lenders) };
+}

@@ -64,6 +64,34 @@ test("the sheets of the cloudburst show two chosen ballots, three reports, and t
   expect(ignoring).toContain("1:1 of Kurla proposes pumps (a rule is broken: ignored 1:0)");
 });
 
+test("an acceptor that has missed a prepare votes at its ballot, and raises its promise", async () => {
+  const { state, effects } = await read(async ({ Paxos }, { load }) => {
+    const protocol = (await load<typeof import("paxoslab/core")>("paxoslab/core")).protocolOf(Paxos, 3);
+    const context = { self: 1, now: 0 };
+    const prepare = { kind: "prepare", ballot: { round: 1, node: 0 } } as const;
+    const accept = { kind: "accept", ballot: { round: 1, node: 2 }, value: "pumps" } as const;
+    const promised = protocol.step(
+      protocol.initial(1),
+      { kind: "message", from: 0, message: prepare },
+      context,
+    );
+    const next = protocol.step(promised.state, { kind: "message", from: 2, message: accept }, context);
+    return { state: { promised: next.state.promised }, effects: next.effects };
+  });
+  expect([state.promised, effects]).toMatchObject([
+    { round: 1, node: 2 },
+    [{ message: { kind: "accepted" } }],
+  ]);
+  expect(correctChoice("ask-missed-prepare")).toBe("It votes, and raises its promise to 1:2.");
+});
+
+test("two votes at one ballot are chosen, and bind a proposer that hears of only one", async () => {
+  const text = await read(({ togetherSheet }) => togetherSheet.text);
+  expect(text).toMatch(
+    /1:2 of Andheri proposes drains.*Verdict: chosen drains\.\n2:0 of Bandra proposes drains/,
+  );
+});
+
 test("the pumps are chosen although two of three acceptors had voted for the drains", async () => {
   const voters = await read(({ scattered }, { whoSent }) =>
     whoSent(scattered, { kind: "accepted", value: "drains" }),

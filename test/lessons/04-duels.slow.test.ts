@@ -1,3 +1,4 @@
+import { formatBallot, isAbove } from "paxoslab/core";
 import { expect, test } from "vitest";
 import { chosenIn, deliver, inFlight, refusalsIn, startDuel, wait } from "../../src/course/games/duel-run.ts";
 import { duel as duelGame } from "../../src/course/games/duel.ts";
@@ -8,7 +9,7 @@ import { decides, inAll } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
 import { knobAt } from "./support/settings.ts";
 
-const { read, rerun, textOf } = await runLesson(
+const { read, rerun, textOf, correctChoice } = await runLesson(
   "04-duels",
   inAll(["refused-you", "refused-again-you"], decides("Bandra")),
 );
@@ -122,4 +123,13 @@ test("at every delay, nothing is decided if the timeout is below a round trip, a
 test("at both ends of the slider, the title gives the shortest timeout that works", async () => {
   const charts = await rerun(["leader-table"], knobAt("delay to the suburbs", [5, 30]));
   expect(charts.map(({ shown }) => /below (\d+) ms/.exec(shown)?.[1])).toEqual(["10", "60"]);
+});
+
+test("of the ballots that Bandra might try after a nack, only one is its own and above the promise", () => {
+  const choices = [...textOf("ask-jump").matchAll(/^- (\d):(\d)$/gm)].map(([, round, node]) => ({
+    round: Number(round),
+    node: Number(node),
+  }));
+  const usable = choices.filter((ballot) => ballot.node === 0 && isAbove(ballot, { round: 7, node: 1 }));
+  expect(usable.map(formatBallot)).toEqual([correctChoice("ask-jump")]);
 });

@@ -153,28 +153,29 @@ test("Bandra forwards the payments that lost their slots to Dadar", async () => 
   expect(forwarded).toEqual(expect.arrayContaining(["60", "200"]));
 });
 
+test("the promises leave a gap in slot 3, which the takeover fills with a no-op", async () => {
+  const [concluded, afterwards] = await read(({ afterPromises, gapSheet }) => [
+    afterPromises.text,
+    gapSheet.text,
+  ]);
+  expect(concluded!.match(/(?<=^Slots? [2-5][^:]*: )[a-z ]+(?: \(.*?\))?(?=\. \d)/gm)).toEqual([
+    "chosen (must propose pay 80)",
+    "gap (fill it with a no-op)",
+    "may have won (must propose pay 150)",
+    "free (any value is safe)",
+  ]);
+  expect(afterwards).toMatch(
+    /Slot 3: chosen \(no-op\)\. 1:0 of Bandra proposes pay 60\. Bandra: voted for pay 60;/,
+  );
+});
+
 test("however many commands there have been, one promise guards them and the free slots", async () => {
   const runs = await rerun(["prepared-figure"], knobAt("commands so far", [0, 1, 2, 3]));
   for (const [count, { shown }] of runs.entries()) {
     expect(shown).toContain("Bandra, Kurla, Andheri, Dadar and Colaba promised 1:0 for all slots.");
+    expect(shown.match(/→ Kurla: prepare/g)).toHaveLength(1);
     expect(shown).toContain(`Slots ${count}, ${count + 1}, …: free`);
   }
-});
-
-test("the promises leave a gap in slot 3, which the takeover fills with a no-op", async () => {
-  const views = ["what you could not see", "what you could conclude", "after your takeover"];
-  const [, ...runs] = await rerun(["hidden-rows"], knobAt("show", views));
-  expect(
-    runs.map(({ shown }) => shown.match(/(?<=^Slots? [2-5][^:]*: )[a-z ]+(?: \(.*?\))?(?=\. \d)/gm)),
-  ).toEqual([
-    [
-      "chosen (must propose pay 80)",
-      "gap (fill it with a no-op)",
-      "may have won (must propose pay 150)",
-      "free (any value is safe)",
-    ],
-    ["chosen (pay 80)", "chosen (no-op)", "chosen (pay 150)", "chosen (pay 150)"],
-  ]);
 });
 
 test("the switch “sessions” changes what its cell shows", async () => {

@@ -36,7 +36,7 @@ export const duelRounds: readonly DuelRound[] = [
     nudge: "An accept is refused only if a higher prepare has arrived before it.",
     rules: { retry: immediate },
     moral: {
-      headline: "A livelock",
+      headline: "That is a livelock.",
       text: "You lost no message, and you are back where you began, with higher ballots. You could go on forever.",
     },
   },
@@ -48,7 +48,7 @@ export const duelRounds: readonly DuelRound[] = [
     nudge: "Nothing forces you to deliver an accept while its rival is backing off.",
     rules: { retry: doubling },
     moral: {
-      headline: "You outwaited them",
+      headline: "You outwaited them.",
       text: "As their waits doubled, so did your delays. Random waits would fail too: you just wait until the timer fires.",
     },
   },
@@ -59,7 +59,7 @@ export const duelRounds: readonly DuelRound[] = [
     nudge: "Play as before for as long as you can, and compare each wait with your limit.",
     rules: { retry: doubling, maxDelay },
     moral: {
-      headline: "The duel had to end",
+      headline: "The duel had to end.",
       text: "The last wait was longer than your limit, so the accept had to arrive first. A wait that doubles outgrows any limit.",
     },
   },
@@ -70,7 +70,7 @@ export const duelRounds: readonly DuelRound[] = [
     nudge: "Get both proposers refused, and see who comes back.",
     rules: { retry: immediate, leader: 0 },
     moral: {
-      headline: "The duel had to end",
+      headline: "The duel had to end.",
       text: "Kurla gave way, so no prepare was left to overtake Bandra's accept. Had Bandra crashed, though, nobody would propose.",
     },
   },
@@ -116,7 +116,7 @@ function endingOf(run: DuelRun, moral: DuelRound["moral"], wasForced: boolean): 
   if (wasForced) return { kind: "foiled", ...moral };
   return {
     kind: "lost",
-    headline: `The ${chosen.value} are chosen`,
+    headline: `The ${chosen.value} are chosen.`,
     text: "You could have held out longer. Hold each accept back until a higher prepare has arrived.",
   };
 }

@@ -6,7 +6,7 @@ interface Room {
   readonly height: number;
 }
 
-const [wideWidth, narrowWidth, gap, maxScale] = [752, 356, 10, 1.3];
+const [wideWidth, narrowWidth, gap, maxScale] = [762, 356, 10, 1.3];
 
 /** What a diagram may do without, if that keeps it from shrinking. */
 const optionalParts = [":not(*)", ".legend", ".legend, .axis, .grid, .subtitle"];
@@ -30,7 +30,10 @@ function withoutTitle(drawing: SVGSVGElement): SVGSVGElement {
   const svg = drawing.cloneNode(true) as SVGSVGElement;
   const lines = [...svg.querySelectorAll("text.title")];
   const isOwn =
-    lines.map(({ textContent }) => textContent).join(" ") === svg.querySelector("title")?.textContent;
+    lines
+      .map(({ textContent }) => textContent)
+      .join(" ")
+      .trim() === svg.querySelector("title")?.textContent;
   for (const part of [
     ...(isOwn ? lines : []),
     ...svg.querySelectorAll(":scope > .paper, .subtitle, .outcome"),

@@ -1,28 +1,38 @@
 /** A game on a slide: each round's rules, and then its shortest solution, one tap at a press. */
-import { useMemo, useState } from "preact/hooks";
+import { useMemo } from "preact/hooks";
 import { positionsAlong, solutionFrom, type Game } from "../../../course/games/index.ts";
 import { RoundBriefing } from "../board/game.tsx";
 import { FittedSheet } from "../player/fitted-sheet.tsx";
 import { Coloured } from "../player/panels.tsx";
 import { Fit } from "./canvas.tsx";
-import { useStatus, type Clicker } from "./clicker.ts";
+import { useBeats, useStatus, type Clicker } from "./clicker.ts";
 
-export function GameSlide({ game, clicker }: { readonly game: Game; readonly clicker: Clicker }) {
-  const steps = useMemo(
-    () =>
-      game.rounds.flatMap((round, index) => {
-        const taps = solutionFrom(round.start)!.map(({ id }) => id);
-        return positionsAlong(round.start, taps).map((position) => ({ round, index, position }));
-      }),
-    [game],
-  );
-  const [at, setAt] = useState(0);
-  clicker.press = (by) => {
-    if (steps[at + by] !== undefined) setAt(at + by);
-    return steps[at + by] !== undefined;
-  };
-  const { round, index, position } = steps[at]!;
-  useStatus(clicker, `round ${index + 1} of ${game.rounds.length}`);
+/** A long solution repeats itself, so only its beginning and its end are shown. */
+const [firstTaps, lastTaps] = [4, 2];
+
+/** @param only the one round to show. */
+function stepsOf({ rounds }: Game, only: number | undefined) {
+  if (only !== undefined && rounds[only] === undefined)
+    throw new RangeError(`This level has only ${rounds.length} rounds.`);
+  return (only === undefined ? rounds : [rounds[only]!]).flatMap((round) => {
+    const taps = solutionFrom(round.start)!.map(({ id }) => id);
+    return positionsAlong(round.start, taps)
+      .map((position, count) => ({ round, position, count, status: `tap ${count} of ${taps.length}` }))
+      .filter(({ count }) => count <= firstTaps || count > taps.length - lastTaps);
+  });
+}
+
+interface GameSlideProps {
+  readonly game: Game;
+  readonly only: number | undefined;
+  readonly clicker: Clicker;
+}
+
+export function GameSlide({ game, only, clicker }: GameSlideProps) {
+  const steps = useMemo(() => stepsOf(game, only), [game, only]);
+  const [at] = useBeats(clicker, steps.length - 1, { onPaper: 0 });
+  const { round, position, status } = steps[at]!;
+  useStatus(clicker, status);
   const [heading, sheet, { ending }] = [`${round.title}. ${round.goal}`, position.sheet(), position];
   return (
     <section class="run" aria-label={heading}>

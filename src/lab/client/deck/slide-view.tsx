@@ -96,24 +96,23 @@ function PictureView({ picture, title, clicker, words, cells, puzzles, knobRuns 
       {picture.kind === "round" ? (
         <RoundSlide round={picture.round} clicker={clicker} />
       ) : (
-        <Level level={picture.level} puzzle={puzzles.get(picture.level)!} clicker={clicker} />
+        <Level {...picture} {...{ puzzles, clicker }} />
       )}
     </WithPlayerStyles>
   );
   return words === undefined ? view : <LiveWithWords words={words}>{view}</LiveWithWords>;
 }
 
-const Level = ({
+function Level({
   level,
-  puzzle,
+  round,
+  puzzles,
   clicker,
-}: {
-  readonly level: number;
-  readonly puzzle: Puzzle | Game;
-  readonly clicker: Clicker;
-}) =>
-  "rounds" in puzzle ? (
-    <GameSlide game={puzzle} clicker={clicker} />
+}: Extract<Picture, { kind: "level" }> & Pick<PictureProps, "puzzles" | "clicker">) {
+  const puzzle = puzzles.get(level)!;
+  return "rounds" in puzzle ? (
+    <GameSlide game={puzzle} only={round} clicker={clicker} />
   ) : (
     <LevelSlide {...{ level, puzzle, clicker }} />
   );
+}

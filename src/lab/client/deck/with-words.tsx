@@ -22,24 +22,23 @@ export function DiagramWithWords({ data, words }: Props) {
     useRef<HTMLDivElement>(null),
     useRef<HTMLDivElement>(null),
   ];
-  const layOut = useRef(() => undefined as void);
   useLayoutEffect(() => {
-    const root = picture.current!.shadowRoot ?? picture.current!.attachShadow({ mode: "open" });
+    const [around, host, text] = [parts.current!, picture.current!, said.current!];
+    const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
     root.adoptedStyleSheets = [diagramStyles];
-    const [wide, narrow] = [mimeText(data["text/html"]), (data[diagramMime] as Diagram).narrow ?? ""].map(
-      sanitisedSvg,
-    );
-    layOut.current = () =>
-      void (wide && arrange(parts.current!, root, said.current!, { wide, narrow: narrow ?? null }));
-    layOut.current();
+    const wide = sanitisedSvg(mimeText(data["text/html"]));
+    const narrow = sanitisedSvg((data[diagramMime] as Diagram).narrow ?? "");
+    const layOut = (): void => void (wide && arrange(around, root, text, { wide, narrow }));
+    layOut();
+    // The fonts and KaTeX may arrive later.
+    const observer = new MutationObserver(layOut);
+    observer.observe(text, { childList: true, subtree: true });
+    document.fonts.addEventListener("loadingdone", layOut);
+    return () => {
+      observer.disconnect();
+      document.fonts.removeEventListener("loadingdone", layOut);
+    };
   }, [data]);
-  useListeners((signal) => {
-    document.fonts.addEventListener("loadingdone", () => layOut.current(), { signal });
-    // Formulas are set once KaTeX has loaded.
-    const observer = new MutationObserver(() => layOut.current());
-    observer.observe(said.current!, { childList: true, subtree: true });
-    signal.addEventListener("abort", () => observer.disconnect());
-  }, []);
   return (
     <div class="parts" ref={parts}>
       <div class="picture" ref={picture} role="img" aria-label={mimeText(data["text/plain"])} />
@@ -55,7 +54,7 @@ export function ChartWithWords({ figure, words }: Pick<Props, "words"> & { reado
   const room = useRef<HTMLDivElement>(null);
   const [height, setHeight] = useState(0);
   useListeners((signal) => {
-    const observer = new ResizeObserver(() => setHeight(room.current!.clientHeight));
+    const observer = new ResizeObserver(([entry]) => setHeight(Math.floor(entry!.contentRect.height)));
     observer.observe(room.current!);
     signal.addEventListener("abort", () => observer.disconnect());
   }, []);

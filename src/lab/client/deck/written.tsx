@@ -93,7 +93,7 @@ function Said({ part, isReached, isRestated }: SaidProps) {
           </pre>
           {part.solution && (
             <Prose
-              class={isReached ? "solution" : "solution to-come"}
+              class={isReached ? "worked" : "worked to-come"}
               text={`**A solution**\n\n${part.solution}`}
             />
           )}

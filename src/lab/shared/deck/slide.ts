@@ -30,7 +30,8 @@ export type Content =
   | { readonly kind: "poll"; readonly question: Question }
   /** One of a cell's outputs, not counting its knobs. */
   | { readonly kind: "output"; readonly index: number }
-  | { readonly kind: "level"; readonly level: number }
+  /** A written slide shows one round of a level that has rounds, counted from 0. */
+  | { readonly kind: "level"; readonly level: number; readonly round?: number }
   /** A round of the opening game, counted from 0. The last is its finale. */
   | { readonly kind: "round"; readonly round: number };
 

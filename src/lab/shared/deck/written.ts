@@ -1,4 +1,5 @@
 /** Joins a written deck to its notebook. The deck has only words: its figures, polls, code and notes are the notebook's. */
+import { gameLevelNumbered } from "../../../course/levels/index.ts";
 import { slugger, titlesIn } from "../../../kernel/ipynb/browser.ts";
 import type { LessonCell } from "../../host/lessons.ts";
 import { deckOf as derivedDeckOf } from "./deck.ts";
@@ -143,6 +144,9 @@ function resolverOf(own: readonly LessonCell[], lenders: Lenders): (reference: R
     }
     if (!decks.has(cells)) decks.set(cells, derivedDeckOf(cells));
     const contents = decks.get(cells)!.flatMap((slide) => (slide.cell === id ? slide.content : []));
+    const key = lesson === null ? id : borrowedId(lesson, id);
+    const level = contents.find((one) => one.kind === "level");
+    if (level && gameLevelNumbered(level.level)) return { ...level, round: nth - 1, cell: key };
     const figures = contents.filter(
       (one) => one.kind === "poll" || one.kind === "output" || one.kind === "level" || one.kind === "round",
     );
@@ -151,6 +155,6 @@ function resolverOf(own: readonly LessonCell[], lenders: Lenders): (reference: R
     ];
     if (content === undefined)
       return problem(`The cell "${id}" has no figure, poll or task${nth === 1 ? "" : ` number ${nth}`}.`);
-    return { ...content, cell: lesson === null ? id : borrowedId(lesson, id) };
+    return { ...content, cell: key };
   };
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { slugger, titlesIn } from "../../../../src/kernel/ipynb/browser.ts";
+import { deckOf } from "../../../../src/lab/shared/deck/deck.ts";
 import { findSlide, isPicture, shownOn } from "../../../../src/lab/shared/deck/slide.ts";
 import { courseDeck, writtenSlugs } from "./course-decks.ts";
 
@@ -56,12 +57,12 @@ describe.each(writtenSlugs)("the written deck of %s", async (slug) => {
     expect(minuteOf(written.at(-1)!)).toBeOneOf([46, 47, 48, 49]);
   });
 
-  test("opens at a slide for every cell and heading of the lesson", () => {
+  test("opens at a slide for every heading, and for every link to a slide that the lesson has without it", () => {
     const slugFor = slugger();
     const headings = cells.flatMap((cell) =>
       cell.kind === "code" ? [] : titlesIn(cell.source).map(({ title }) => slugFor(title)),
     );
-    const ids = cells.flatMap(({ id, isOutsideLab }) => (isOutsideLab ? [] : `cell:${id}`));
+    const ids = deckOf(cells).map(({ id }) => id);
     expect([...headings, ...ids].filter((anchor) => findSlide(slides, anchor) === -1)).toEqual([]);
   });
 });

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { votesAt, type Move, type Playback, type Situation } from "../../../figures/index.ts";
-import { describeSheet, drawTable, layOutSheet } from "../../../figures/sheet/index.ts";
+import { describeSheet, drawTable, layOutSheet, type Sheet } from "../../../figures/sheet/index.ts";
 import { layOutSlide, planRows, type Frame, type Item } from "../../../figures/stage/index.ts";
 import { Shadow } from "../board/shadow.tsx";
 import { Diagram } from "../player/diagram.tsx";
@@ -53,13 +53,22 @@ const verdictHeight = 52;
 function sheetIn(size: Size, playback: Playback, moves: readonly Move[], step: number) {
   const votes = votesAt(playback, moves, step);
   if (votes === undefined) return undefined;
-  return boxHeights
-    .map((boxHeight) => {
-      const layout = layOutSheet(votes.sheet, size.width, true, boxHeight);
-      const bottom = (layout.lines?.at(-1)?.top ?? 0) + layout.y(votes.sheet.rows.length);
-      return { ...layout, ...votes, notes: [], height: bottom + (playback.isFog ? 0 : verdictHeight) };
-    })
-    .find(({ height }) => height <= size.height);
+  const fitting = (sheet: Sheet, footHeight: number) =>
+    boxHeights
+      .map((boxHeight) => {
+        const layout = layOutSheet(sheet, size.width, true, boxHeight);
+        const bottom = (layout.lines?.at(-1)?.top ?? 0) + layout.y(sheet.rows.length);
+        return { ...layout, ...votes, sheet, notes: [], height: bottom + footHeight };
+      })
+      .find(({ height }) => height <= size.height);
+  // A log can do without its verdicts, because a frame still marks what is chosen.
+  const slots = votes.sheet.slots?.map(
+    (slot) => ({ ...slot, verdict: { kind: "withheld", values: [] } }) as const,
+  );
+  return (
+    fitting(votes.sheet, playback.isFog ? 0 : verdictHeight) ??
+    (slots && fitting({ ...votes.sheet, slots }, 0))
+  );
 }
 
 interface RunPictureProps {

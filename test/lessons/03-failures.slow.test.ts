@@ -15,6 +15,16 @@ test("the sheet marks the vote that Kurla casts after forgetting its promise", a
   );
 });
 
+test("a forgotten vote and a reused ballot each let two values be chosen", async () => {
+  const chosen = await read(({ amnesia, reused, chosenIn }) =>
+    [amnesia, reused].map(({ trace }) => chosenIn(trace).map(({ value }) => value)),
+  );
+  expect(chosen).toEqual([
+    ["drains", "pumps"],
+    ["drains", "pumps"],
+  ]);
+});
+
 test("Kurla has not voted when it crashes, and its forgotten promise lets two values be chosen", async () => {
   const { events, chosen, voters } = await read(({ forgotten, chosenIn }, { whoSent }) => ({
     events: forgotten.trace.events,

@@ -1,4 +1,7 @@
-import { leastFast } from "paxoslab/protocols/fast-paxos";
+import { milliseconds, nodes } from "paxoslab/core";
+import { fastPaxos, fastPaxosQuorums, leastFast, type FastPaxos } from "paxoslab/protocols/fast-paxos";
+import { crash, steadyNetwork } from "paxoslab/scenarios";
+import { at, simulate } from "paxoslab/sim";
 import { expect, test } from "vitest";
 import { decides, safe } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
@@ -20,15 +23,44 @@ test("the Mayor's sheet leaves only the drains, and the collision's sheet has a 
 });
 
 test("a classic round takes three message delays, a fast one two, and a collision four", async () => {
-  const [classic, fast, collided] = await read(({ contention, alone, collided }) =>
-    [contention.run({ rounds: "classic", proposers: 1 }), alone, collided].map(
-      ({ summary }) => summary.delays,
-    ),
+  const [classic, fast, collided] = await read(({ classicAlone, alone, collided }) =>
+    [classicAlone, alone, collided].map(({ summary }) => summary.delays),
   );
   expect([classic, fast, collided]).toEqual([3, 2, 4]);
   expect(textOf("one-hop")).toMentionInOrder(classic, fast);
   expect(textOf("collision-cost")).toMention(collided);
   expect(await read(({ collided }) => collided.summary.votes)).toEqual({ drains: 3, pumps: 2 });
+});
+
+test("a lone client learns the decision after two delays, although the Mayor has crashed", () => {
+  const [mayor, desai, start] = [5, 6, milliseconds(100)];
+  const roles = { quorums: fastPaxosQuorums(nodes(5)), coordinators: [mayor], learners: [mayor, desai] };
+  const { decisions } = simulate<FastPaxos<string>>({
+    protocol: fastPaxos<string>(roles),
+    nodes: 7,
+    seed: 1,
+    network: steadyNetwork,
+    untilTime: milliseconds(200),
+    schedule: [
+      crash(mayor, milliseconds(90)),
+      at<FastPaxos<string>>(start, {
+        kind: "request",
+        node: desai,
+        request: { kind: "propose", value: "drains" },
+      }),
+    ],
+  });
+  expect(decisions).toMatchObject([{ node: desai, at: start + milliseconds(20) }]);
+  expect(correctChoice("ask-after-any")).toBe("Desai learns after two delays that the drains are chosen.");
+});
+
+test("with fast quorums of three, a Mayor who follows the most votes overturns the pumps", async () => {
+  const [mixed, overturned] = await read(({ mixedSheet, overturnedSheet }) => [
+    mixedSheet.text,
+    overturnedSheet.text,
+  ]);
+  expect(mixed).toMatch(/voted for drains.*chosen pumps/);
+  expect(overturned).toMatch(/chosen pumps.*chosen drains/s);
 });
 
 test("the same three reports leave two candidates under majorities, and one if a value needs four votes", async () => {
@@ -134,11 +166,6 @@ test("a Mayor who counts only the votes that he has seen decides two values", as
       },
     ],
   });
-});
-
-test("a client waits for two delays in a fast round, and for three in a classic one", async () => {
-  const runs = await rerun(["two-kinds"], knobAt("round", ["fast", "classic"]));
-  expect(runs.map(({ shown }) => /waits for (\d)/.exec(shown)?.[1])).toEqual(["2", "3"]);
 });
 
 test("fast rounds win without collisions and lose with them, until two acceptors are distant and they always lose", async () => {

@@ -1,5 +1,5 @@
 /** The part of this folder that also runs in a browser. */
-export { createMarkdown, type Heading, highlightCode, slugger, titlesIn } from "./markdown.ts";
+export { createMarkdown, type Heading, highlightCode, parseMarkdown, slugger, titlesIn } from "./markdown.ts";
 export type { Attachments } from "./attachments.ts";
 export { latexAsMarkdown } from "./tex.ts";
 export {

@@ -2,7 +2,7 @@ import hljs from "highlight.js/lib/core";
 import bash from "highlight.js/lib/languages/bash";
 import json from "highlight.js/lib/languages/json";
 import typescript from "highlight.js/lib/languages/typescript";
-import MarkdownIt from "markdown-it";
+import MarkdownIt, { type Token } from "markdown-it";
 import anchor from "markdown-it-anchor";
 import { escapeHtml } from "../../text/index.ts";
 import { type Attachments, inlineAttachments, withEncodedNames } from "./attachments.ts";
@@ -100,7 +100,7 @@ const withJupyterAnchors = (html: string, formulas: Formulas): string =>
 /** Extracts the headings from Markdown without rendering it. */
 export function titlesIn(text: string): readonly Omit<Heading, "slug">[] {
   if (!mayHaveHeadings.test(text)) return [];
-  const tokens = headingParser.parse(text, {});
+  const tokens = parseMarkdown(text);
   return tokens.flatMap(({ type, tag }, index) =>
     type === "heading_open"
       ? [{ level: Number(tag.slice(1)), title: headingText(tokens[index + 1]?.children ?? []) }]
@@ -108,7 +108,10 @@ export function titlesIn(text: string): readonly Omit<Heading, "slug">[] {
   );
 }
 
-const headingParser = new MarkdownIt({ html: true }).use(texPlugin, () => "").use(notesPlugin);
+const parser = new MarkdownIt({ html: true }).use(texPlugin, () => "").use(notesPlugin);
+
+/** The tokens of a text, whose blocks begin and end where those of {@link createMarkdown} do. */
+export const parseMarkdown = (text: string): readonly Token[] => parser.parse(text, {});
 
 /** A line that starts with `#`, or one that underlines a heading. */
 const mayHaveHeadings = /^[^\w\n]*(?:\d+[.)][^\w\n]*)?#|^[^\w\n]*[=-][ \t]*$/m;

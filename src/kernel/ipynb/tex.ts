@@ -121,7 +121,11 @@ function blockRule(state: StateBlock, first: number, end: number, isSilent: bool
   const formula = formulaAt(lines, 0, lines.length);
   if (!formula) return false;
   if (isSilent) return true;
-  Object.assign(state.push("math_block", "math", 0), { block: true, content: formula.source });
+  Object.assign(state.push("math_block", "math", 0), {
+    block: true,
+    content: formula.source,
+    map: [first, last + 1],
+  });
   state.line = last + 1;
   return true;
 }

@@ -18,8 +18,8 @@ interface AnyCell {
   readonly isCompleted?: true;
   /** The cell stands in for a game in viewers that cannot show it. The lab hides the cell. */
   readonly isOutsideLab?: true;
-  /** Jupyter's `slideshow.slide_type`, which overrides the rule that derives slides. A `subslide` counts as a `slide`. */
-  readonly slideType?: "slide" | "notes" | "skip";
+  /** Jupyter's `slideshow.slide_type`. A `subslide` counts as a `slide`, and `-` as no type. */
+  readonly slideType?: "slide" | "fragment" | "notes" | "skip";
 }
 
 export interface ProseCell extends AnyCell {

@@ -68,8 +68,12 @@ export function lessonCells(notebook: Notebook): readonly LessonCell[] {
 function readSlideType({ metadata: { slideshow } }: Cell): Pick<LessonCell, "slideType"> {
   const type = isRecord(slideshow) ? slideshow["slide_type"] : undefined;
   if (type === "slide" || type === "subslide") return { slideType: "slide" };
-  return type === "notes" || type === "skip" ? { slideType: type } : {};
+  return type === "fragment" || type === "notes" || type === "skip" ? { slideType: type } : {};
 }
+
+/** Whether the cell says where a slide or a fragment begins. Notes and Skip alone do not divide a notebook into slides. */
+export const hasSlideMark = ({ slideType }: LessonCell): boolean =>
+  slideType === "slide" || slideType === "fragment";
 
 /** Replaces a notebook's cells with the client's, preserving the metadata of cells that already existed. */
 export function withCells(notebook: Notebook, cells: readonly LessonCell[]): Notebook {

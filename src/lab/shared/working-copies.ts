@@ -21,7 +21,7 @@ import type {
   LessonSummary,
   SaveReply,
 } from "../host/lessons.ts";
-import { lessonCells } from "./cells.ts";
+import { hasSlideMark, lessonCells } from "./cells.ts";
 import {
   copyAfterReset,
   hasLessonChanged,
@@ -366,7 +366,11 @@ const notebooksIn = ({ origins, targets }: RelatedLessons): readonly unknown[] =
 /** The cells of a copy. Each one that differs from the lesson also carries the lesson's text, as `lessonText`. */
 function cellsOfCopy({ notebook }: OpenedCopy, lesson: Notebook): readonly LessonCell[] {
   const ofLesson = new Map(lessonCells(lesson).map((cell) => [cell.id, cell]));
-  return lessonCells(notebook).map((cell) => {
+  // Release 0.5.0 marked a few cells as slides, and a merge renews only the metadata of cells that the lesson still has.
+  const keepsMarks = [...ofLesson.values()].some(hasSlideMark);
+  return lessonCells(notebook).map((own) => {
+    const { slideType: _, ...unmarked } = own;
+    const cell = keepsMarks || !hasSlideMark(own) ? own : unmarked;
     const theirs = ofLesson.get(cell.id);
     const lessonText = theirs?.kind === cell.kind ? theirs.source : null;
     return lessonText === cell.source ? cell : { ...cell, lessonText };

@@ -5,7 +5,7 @@ import { useEffect, useMemo, useRef } from "preact/hooks";
 import { diagramMime, valueOf, type Knob, type KnobValue } from "../../../figures/index.ts";
 import { plotlyMime } from "../../../kernel/worker/display/browser.ts";
 import type { Output } from "../../host/lessons.ts";
-import { withoutKnobs } from "../../shared/deck/deck.ts";
+import { withoutKnobs } from "../../shared/deck/cell-contents.ts";
 import type { CodeCellModel } from "../model/cell.ts";
 import type { KnobRuns } from "../model/knob-runs.ts";
 import { DiagramView } from "../outputs/diagram-view.tsx";

@@ -5,6 +5,7 @@ import type { Puzzle } from "../../../course/levels/index.ts";
 import type { Picture, Slide } from "../../shared/deck/slide.ts";
 import type { CellModel, CodeCellModel } from "../model/cell.ts";
 import type { KnobRuns } from "../model/knob-runs.ts";
+import { Cells } from "./cells.tsx";
 import type { Clicker } from "./clicker.ts";
 import { Figure } from "./figure.tsx";
 import { GameSlide } from "./game.tsx";
@@ -14,7 +15,7 @@ import { WithPlayerStyles } from "./pictures.tsx";
 import { RoundSlide } from "./round.tsx";
 import { LiveWithWords } from "./with-words.tsx";
 import { Written } from "./written.tsx";
-import { Listing, Points, Question, Text, Title } from "./words.tsx";
+import { Listing, Question, Text, Title } from "./words.tsx";
 
 /** What the slides refer to. */
 export interface Material {
@@ -64,13 +65,13 @@ function Contents({ slide: { content, title, cell: id }, clicker, ...material }:
           )}
         />
       );
-    case "points":
+    case "cells":
+      return <Cells parts={content.parts} cells={material.cells} clicker={clicker} />;
     case "text":
     case "listing":
       return (
         <>
           <Heading text={title} />
-          {content.kind === "points" && <Points {...content} {...shared} />}
           {content.kind === "text" && <Text {...content} {...shared} />}
           {content.kind === "listing" && <Listing {...content} {...shared} />}
         </>

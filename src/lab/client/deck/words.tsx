@@ -33,26 +33,8 @@ export const Title = ({ title, question }: { readonly title: string; readonly qu
   </Fit>
 );
 
-export function Points({ lead, items, start, clicker, attachments }: Props<"points">) {
-  const [beat] = useBeats(clicker, items.length - 1);
-  const List = start === null ? "ul" : "ol";
-  return (
-    <Fit max={22}>
-      <Prose class="lead" text={lead} />
-      <List start={start ?? undefined}>
-        {items.map((text, index) => (
-          <li key={index} class={index > beat ? "to-come" : undefined}>
-            <Prose {...{ text, attachments }} />
-          </li>
-        ))}
-      </List>
-    </Fit>
-  );
-}
-
-export const Text = ({ lead, text, attachments }: Props<"text">) => (
+export const Text = ({ text, attachments }: Props<"text">) => (
   <Fit max={21}>
-    <Prose class="lead" text={lead} />
     <Prose {...{ text, attachments }} />
   </Fit>
 );

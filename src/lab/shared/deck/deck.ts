@@ -1,14 +1,21 @@
-/** The rule that turns a lesson into slides. docs/lecturing.md states it for lecturers. */
-import { isKeptId, levelIn, readQuestion, type Question } from "../../../kernel/ipynb/browser.ts";
-import { knobMime } from "../../../figures/index.ts";
-import { openingLevel, rounds } from "../../../course/repair/index.ts";
+/** The rules that turn a notebook into slides. docs/lecturing.md states them for lecturers. */
+import { isKeptId } from "../../../kernel/ipynb/browser.ts";
 import type { CodeCell, LessonCell, Output, ProseCell } from "../../host/lessons.ts";
-import { isHuge } from "../cells.ts";
+import { hasSlideMark, isHuge, replacedPrefix } from "../cells.ts";
 import { earlierWorkId } from "../earlier-work.ts";
 import { usesExercise, withDependents } from "../needed-cells.ts";
+import {
+  contentsOf,
+  markdownOf,
+  noteOfOutput,
+  notesOfCode,
+  notesOfPoll,
+  questionOf,
+  withoutKnobs,
+} from "./cell-contents.ts";
 import { Draft } from "./draft.ts";
-import { pagesOfCode } from "./prose.ts";
-import { letterOf, type Content, type Slide } from "./slide.ts";
+import { markedDeckOf } from "./marked.ts";
+import type { Slide } from "./slide.ts";
 import { addText } from "./text-slides.ts";
 
 /**
@@ -22,15 +29,22 @@ export function presentedCells(
   const earlier = cells.findIndex(({ id }) => id === earlierWorkId);
   return cells
     .slice(0, earlier === -1 ? undefined : earlier)
-    .filter(({ id, kind, source }) => kind !== "raw" && !isKeptId(id) && !isHuge(source))
+    .filter(({ id }) => !id.startsWith(replacedPrefix) && !isKeptId(id))
     .map((cell) => {
-      if (cell.kind !== "code") return cell;
+      if (cell.kind !== "code") return isHuge(cell.source) ? { ...cell, source: tooLong } : cell;
       const outputs = Object.hasOwn(stored, cell.id) ? stored[cell.id]! : cell.outputs;
-      return { ...cell, source: cell.lessonText ?? cell.source, outputs };
+      const source = cell.lessonText ?? cell.source;
+      return { ...cell, source: isHuge(source) ? `// ${tooLong}` : source, outputs };
     });
 }
 
-export function deckOf(cells: readonly LessonCell[]): readonly Slide[] {
+const tooLong = "This cell is too long to present. Open it in the notebook.";
+
+export const deckOf = (cells: readonly LessonCell[]): readonly Slide[] =>
+  cells.some(hasSlideMark) ? markedDeckOf(cells) : derivedDeckOf(cells);
+
+/** A slide for each figure, poll, task, listing, table and list, with all else as notes. It heeds only Notes and Skip. */
+export function derivedDeckOf(cells: readonly LessonCell[]): readonly Slide[] {
   const draft = new Draft();
   const code = cells
     .filter((cell) => cell.kind === "code")
@@ -40,67 +54,53 @@ export function deckOf(cells: readonly LessonCell[]): readonly Slide[] {
   const personal = new Set([...withDependents(code, isLearners)].map(({ id }) => id));
   // A listing's check is there for the reader's edits.
   const checks = new Set(code.map(({ checkedBy }) => checkedBy));
-  const shown = cells.filter(({ isOutsideLab }) => !isOutsideLab);
   let task: string | null = null;
-  for (const [index, cell] of shown.entries()) {
+  for (const cell of cells.filter(({ isOutsideLab }) => !isOutsideLab)) {
     draft.beginCell(cell.id);
-    if (cell.kind !== "code") task = addProse(draft, cell, isTask(shown[index + 1]));
-    else if (cell.slideType === "skip" || cell.slideType === "notes" || draft.isLeftOut) continue;
-    else if (cell.isExercise) addTask(draft, cell, shown[index - 1]?.kind === "code" ? null : task);
-    else if (cell.slideType !== undefined || !(personal.has(cell.id) || checks.has(cell.id)))
-      addCode(draft, cell);
+    if (cell.kind !== "code") task = addProse(draft, cell);
+    else {
+      addCode(draft, cell, task, personal.has(cell.id) || checks.has(cell.id));
+      task = null;
+    }
   }
   draft.endHeading();
-  return draft.slides;
+  // The lecturer speaks from the prose, which must not be below a screenful of code.
+  const rank = (note: string): number => Number(note.startsWith("```"));
+  return draft.slides.map((slide) => ({
+    ...slide,
+    notes: slide.notes.toSorted((a, b) => rank(a) - rank(b)),
+  }));
 }
 
-const isTask = (cell: LessonCell | undefined): boolean => cell?.kind === "code" && cell.isExercise === true;
-
-/** @returns the paragraph that states a task, if the cell ends with one. */
-function addProse(draft: Draft, cell: ProseCell, endsWithTask: boolean): string | null {
-  const question = cell.rightChoice === undefined ? null : readQuestion(cell.source, cell.rightChoice);
-  if (question === null) return addText(draft, cell, endsWithTask);
-  if (cell.slideType !== "skip") addPoll(draft, cell, question);
+/** @returns the paragraph that would state a task. */
+function addProse(draft: Draft, cell: ProseCell): string | null {
+  const question = questionOf(cell);
+  if (question === null && cell.kind === "markdown") return addText(draft, cell);
+  if (cell.slideType === "skip") return null;
+  if (question === null || cell.slideType === "notes") markdownOf(cell).forEach((text) => draft.note(text));
+  else {
+    draft.add({ kind: "poll", question });
+    draft.last!.notes.push(...notesOfPoll(question));
+  }
   return null;
 }
 
-function addPoll(draft: Draft, cell: ProseCell, question: Question): void {
-  const reasons = (question.reasons ?? []).flatMap((why, index) =>
-    why ? `**${letterOf(index)}:** ${why}` : [],
-  );
-  const notes = [`**The answer is ${letterOf(question.right)}.** ${question.explanation}`, ...reasons];
-  if (cell.slideType === "notes") return [question.text, ...notes].forEach((note) => draft.note(note));
-  draft.add({ kind: "poll", question });
-  draft.last!.notes.push(...notes);
-}
-
-/** An empty `solution` waits for the folded text that follows. */
-function addTask(draft: Draft, { source }: CodeCell, lead: string | null): void {
-  const pages = pagesOfCode(source);
-  draft.addPages(
-    pages.map((code, nth) => ({ kind: "listing", lead: nth === 0 ? lead : null, code, solution: "" })),
-  );
-}
-
-function addCode(draft: Draft, { source, outputs, isFolded, slideType }: CodeCell): void {
-  const isListing =
-    slideType !== undefined || (!isFolded && /^(?:export )?(?:async )?(?:function|class)\b/m.test(source));
-  if (isListing) draft.addPages(pagesOfCode(source).map((code) => ({ kind: "listing", lead: null, code })));
-  const all = withoutKnobs(outputs);
-  const figures = all.flatMap((output, index) => (isPlain(output) ? [] : contentsOf(output, index)));
+/** @param isPersonal whether its results are about the learner's code, and say nothing to a room. */
+function addCode(draft: Draft, cell: CodeCell, task: string | null, isPersonal: boolean): void {
+  const { source, slideType, isExercise, isFolded } = cell;
+  if (slideType === "skip") return;
+  if (slideType === "notes" || (isPersonal && !isExercise)) return draft.noteCode(...notesOfCode(cell));
+  const outputs = withoutKnobs(cell.outputs);
   // Beside a figure, printed text only repeats or introduces it.
-  draft.addPages(figures.length > 0 || all.length === 0 ? figures : [{ kind: "output", index: 0 }]);
+  const hasFigure = !outputs.every(isPlain);
+  const isShown = (output: Output): boolean => !isExercise && !(hasFigure && isPlain(output));
+  draft.noteCode(...outputs.filter((output) => !isShown(output)).map(noteOfOutput));
+  if (isExercise) draft.addListing(source, task);
+  else if (!isFolded && /^(?:export )?(?:async )?(?:function|class)\b/m.test(source))
+    draft.addListing(source);
+  else draft.noteCode(...markdownOf(cell));
+  draft.addPages(outputs.flatMap((output, index) => (isShown(output) ? contentsOf(output, index) : [])));
 }
-
-export const withoutKnobs = (outputs: readonly Output[]): readonly Output[] =>
-  outputs.filter((output) => !("data" in output && knobMime in output.data));
 
 const isPlain = (output: Output): boolean =>
   !("data" in output) || Object.keys(output.data).every((mime) => mime === "text/plain");
-
-function contentsOf(output: Output, index: number): readonly Content[] {
-  const level = "data" in output ? levelIn(output.data["text/html"]) : null;
-  if (level === null) return [{ kind: "output", index }];
-  if (level !== openingLevel) return [{ kind: "level", level }];
-  return Array.from({ length: rounds.length + 1 }, (_, round) => ({ kind: "round", round }));
-}

@@ -1,89 +1,101 @@
-/** Cuts Markdown into blocks, sentences and pages, without changing its words. */
-import MarkdownIt from "markdown-it";
+/** Cuts Markdown into blocks and pages, without changing its words. */
+import { parseMarkdown } from "../../../kernel/ipynb/browser.ts";
 
 export interface Block {
-  /** The name of its token in markdown-it, or `display` for a formula or a picture that stands alone. */
+  /** The name of its token in markdown-it, or `definitions` for those of links and footnotes, which have no token. */
   readonly type: string;
+  /** Its Markdown. That of a heading has no marker. */
   readonly text: string;
-  /** The level of a heading, whose `text` has no marker. */
+  /** The level of a heading. */
   readonly level: number;
 }
 
-const parser = new MarkdownIt({ html: true });
+const linesOf = (text: string): readonly string[] => text.split(/\r\n?|\n/);
 
-/** The top-level blocks of a text cell. */
-export function blocksOf(source: string): readonly Block[] {
-  const lines = source.split("\n");
-  const tokens = parser.parse(source, {});
-  return tokens.flatMap(({ type: name, level, nesting, map, tag, content }, index) => {
-    if (level > 0 || nesting < 0 || map === null) return [];
-    const type = name.replace("_open", "");
-    if (type === "heading") return { type, text: tokens[index + 1]!.content, level: Number(tag.slice(1)) };
-    if (type === "fence" || type === "code_block")
-      return { type: "fence", text: content.trimEnd(), level: 0 };
-    const text = lines
-      .slice(...map)
-      .join("\n")
-      .trim();
-    return {
-      type: type === "paragraph" && /^(\$\$|\\begin|!\[)/.test(text) ? "display" : type,
-      text,
-      level: 0,
-    };
+/** The tokens that begin a block inside `depth` others. */
+function tokensAt(depth: number, source: string) {
+  let open = 0;
+  return parseMarkdown(source).flatMap(({ type, nesting, map, tag }, index, all) => {
+    open += nesting;
+    if (map === null || nesting < 0 || open - nesting !== depth) return [];
+    // The lines of a note box are counted without its `> [!NOTE]`.
+    const [from, to] = [map[0] - Number(type === "alert_open"), map[1]];
+    return { type: type.replace("_open", ""), from, to, tag, content: all[index + 1]?.content ?? "" };
   });
 }
 
-export const countWords = (text: string): number =>
+/** The top-level blocks of a text cell. Invariant: each line that is not blank belongs to one of them. */
+export function blocksOf(source: string): readonly Block[] {
+  const lines = linesOf(source);
+  const blocks: Block[] = [];
+  let end = 0;
+  const takeUntil = (line: number, type: string): void => {
+    const text = lines
+      .slice(end, line)
+      .join("\n")
+      .replace(/^\s*\n/, "")
+      .trimEnd();
+    if (text !== "") blocks.push({ type, text, level: 0 });
+    end = line;
+  };
+  for (const { type, from, to, tag, content } of tokensAt(0, source)) {
+    takeUntil(from, "definitions");
+    if (type === "heading") blocks.push({ type, text: content, level: Number(tag.slice(1)) });
+    else takeUntil(to, type);
+    end = to;
+  }
+  takeUntil(lines.length, "definitions");
+  return withElementsWhole(blocks);
+}
+
+/** A blank line ends a block of HTML, but not its element. A heading ends both, because it begins a section. */
+function withElementsWhole(blocks: readonly Block[]): readonly Block[] {
+  const whole: Block[] = [];
+  let open = 0;
+  for (const block of blocks) {
+    if (block.type === "heading") open = 0;
+    if (open === 0) whole.push(block);
+    else whole.push({ ...whole.at(-1)!, text: `${whole.pop()!.text}\n\n${block.text}` });
+    if (block.type !== "html_block" && (open === 0 || block.type !== "paragraph")) continue;
+    for (const [, slash] of block.text.matchAll(/<(\/?)(?:div|center|table|figure|svg|blockquote)\b/gi))
+      open = Math.max(0, open + (slash ? -1 : 1));
+  }
+  return whole;
+}
+
+/** The items of a list with their markers. They are numbered as on the page, so that any of them can begin a slide. */
+export function itemsOf(list: string): readonly string[] {
+  const lines = linesOf(list);
+  const first = Number.parseInt(list, 10);
+  const starts = tokensAt(1, list).flatMap(({ type, from }) => (type === "list_item" ? from : []));
+  return starts.map((from, nth) =>
+    lines
+      .slice(from, starts[nth + 1])
+      .join("\n")
+      .replace(/(?<=^ *)\d+/, (written) => {
+        // A wider number would change the indentation that the item's other lines need.
+        const number = String(first + nth);
+        return number.length === written.length ? number : written;
+      }),
+  );
+}
+
+/** Code as Markdown, in a fence that is longer than any in the code. */
+export function fenced(code: string, language = ""): string {
+  const fence = (code.match(/`{3,}/g) ?? []).reduce((long, run) => (run < long ? long : `${run}\``), "```");
+  return `${fence}${language}\n${code.trimEnd()}\n${fence}`;
+}
+
+const countWords = (text: string): number =>
   text
     .replaceAll(/\]\([^)\s]*\)/g, "")
     .split(/[\s|]+/)
     .filter((word) => /[\p{L}\p{N}]/u.test(word)).length;
 
-/** The sentences of a paragraph. Those that share emphasis, code, a formula, a link or parentheses count as one. */
-export function sentencesOf(paragraph: string): readonly string[] {
-  const sentences: string[] = [];
-  for (const piece of paragraph.split(/(?<=[.?!](?:\*{1,2}|["”)])?)\s+(?=[A-Z*`$"“[(])/))
-    sentences.push(isUnfinished(sentences.at(-1) ?? "") ? `${sentences.pop()} ${piece}` : piece);
-  return sentences;
-}
-
-function isUnfinished(text: string): boolean {
-  const count = (mark: string): number => text.split(mark).length - 1;
-  const isOpen = ["**", "*", "`", "$"].some((mark) => count(mark) % 2 === 1);
-  return (
-    isOpen || count("(") > count(")") || count("[") > count("]") || /\b(?:e\.g|i\.e|vs|al)\.$/.test(text)
-  );
-}
-
-const refersBack = /^(?:This|That|These|Those|It|They|Its|Their|Such|We call)\b/;
-
-/** The sentences with bold words. One that refers to its predecessor takes that along. */
-export function keySentences(sentences: readonly string[]): readonly string[] {
-  const points: string[] = [];
-  for (const [index, sentence] of sentences.entries()) {
-    if (!sentence.includes("**")) continue;
-    const before = sentences[index - 1];
-    if (before === undefined || !refersBack.test(sentence)) points.push(sentence);
-    else points.push(`${before.includes("**") ? points.pop() : before} ${sentence}`);
-  }
-  return points;
-}
-
-/** The sentences as points. A question, or a short sentence, says too little without the next. */
-export function pointsOf(sentences: readonly string[]): readonly string[] {
-  const points: string[] = [];
-  for (const sentence of sentences) {
-    const last = points.at(-1);
-    const isIncomplete = last !== undefined && (countWords(last) < 10 || last.endsWith("?"));
-    points.push(isIncomplete ? `${points.pop()} ${sentence}` : sentence);
-  }
-  return points;
-}
-
 export const maxWords = 80;
 const maxItems = 8;
 
-/** Divides sentences, items or rows into the fewest pages of about equal length. */
+/** Divides items or rows into the fewest pages of about equal length. */
 export function paged(items: readonly string[], limit = maxWords): readonly (readonly string[])[] {
   const lengths = items.map((item) => Math.max(1, countWords(item)));
   const total = lengths.reduce((sum, length) => sum + length, 0);
@@ -99,10 +111,15 @@ export function paged(items: readonly string[], limit = maxWords): readonly (rea
 
 const maxLines = 18;
 
+const imports = /^import (?:[\w\s{},*$]+ from )?["'][^"'\n]+["'];?[ \t]*(?:\/\/.*)?$/gm;
+
+/** The imports that {@link pagesOfCode} leaves out. */
+export const importsOf = (code: string): string => (code.match(imports) ?? []).join("\n");
+
 /** A listing without its imports, cut at blank lines into pages. A longer part than a page is cut anywhere. */
 export function pagesOfCode(code: string): readonly string[] {
   const pages: string[][] = [];
-  for (const part of code.replaceAll(/^import [^;]*;.*\n?/gm, "").split(/\n\s*\n/)) {
+  for (const part of code.replaceAll(imports, "").split(/\n\s*\n/)) {
     const lines = part.split("\n").filter((line) => line.trim() !== "");
     const last = pages.at(-1);
     if (lines.length > 0 && last && last.length + lines.length < maxLines) last.push("", ...lines);

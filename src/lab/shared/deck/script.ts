@@ -1,6 +1,6 @@
 /** Reads the Markdown file of a written deck. docs/lecturing.md describes its format. */
 import { learnerPrefix } from "../../../kernel/ipynb/browser.ts";
-import { blocksOf } from "./prose.ts";
+import { blocksOf, itemsOf } from "./prose.ts";
 
 /** An image whose address names a cell. */
 export interface Reference {
@@ -43,7 +43,7 @@ export function readScript(markdown: string, cells: readonly string[]): readonly
   // The page knows the cells of a user's own notebook by longer ids than its file has.
   const idOf = (name: string): string => (cells.includes(learnerPrefix + name) ? learnerPrefix + name : name);
   const anchors: Anchor[] = [{ cell: cells[0] ?? "", digest: null, slides: [] }];
-  for (const { type, text, level } of blocksOf(markdown.replaceAll("\r\n", "\n"))) {
+  for (const { type, text, level } of blocksOf(markdown)) {
     const { slides } = anchors.at(-1)!;
     const comment = /^<!--((?:(?!-->)[^])*)-->$/.exec(text)?.[1]!.trim();
     const [, cell = "", digest = null] = /^(\S+)(?: ([0-9a-f]{8}))?$/.exec(comment ?? "") ?? [];
@@ -60,13 +60,10 @@ export function readScript(markdown: string, cells: readonly string[]): readonly
 
 function partsOf(type: string, text: string, idOf: (name: string) => string): readonly (Reference | Words)[] {
   if (type === "bullet_list")
-    return text
-      .split(/(?:^|\n)[-*+] +/)
-      .slice(1)
-      .map((item) => ({ kind: "item", text: item.trim() }));
+    return itemsOf(text).map((item) => ({ kind: "item", text: item.replace(/^ *[-*+] +/, "").trim() }));
   const found = text.split("\n").map((line) => reference.exec(line.trim()));
   if (found.includes(null))
-    return [{ kind: "words", text: type === "fence" ? `\`\`\`\`ts\n${text}\n\`\`\`\`` : text }];
+    return [{ kind: "words", text }];
   return found.map((match) => {
     const [, picks, lesson = null, cell, nth = 1] = match!;
     return {

@@ -11,15 +11,10 @@ export type Content =
       readonly parts: readonly Part[];
     }
   | { readonly kind: "title"; readonly question: string | null }
-  /** Items that appear one at a time. They are numbered if there is a `start`. */
-  | {
-      readonly kind: "points";
-      readonly lead: string | null;
-      readonly items: readonly string[];
-      readonly start: number | null;
-    }
-  /** A table, a quotation, a formula, a picture or a verdict. */
-  | { readonly kind: "text"; readonly lead: string | null; readonly text: string }
+  /** A table, a list, a quotation, a formula or a picture. */
+  | { readonly kind: "text"; readonly text: string }
+  /** Whole cells, as Jupyter's slide marks group them. */
+  | { readonly kind: "cells"; readonly parts: readonly ShownCell[] }
   /** Code to read, or to fix if there is a `solution`. */
   | {
       readonly kind: "listing";
@@ -59,6 +54,16 @@ export function shownOn<Kind extends "poll" | Picture["kind"]>(
   return parts.find((part) => part.kind === kind) as OfCell<Kind> | undefined;
 }
 
+/** One of the cells on a slide. */
+export interface ShownCell {
+  readonly cell: string;
+  /** Its source. Code is in a fence. */
+  readonly text: string;
+  readonly hasOutputs: boolean;
+  /** The number of presses after which it appears. */
+  readonly beat: number;
+}
+
 export interface Slide {
   /** The fragment of its URL: `cell:rain-run`, and `cell:rain-run/2` for the second slide of that cell. */
   readonly id: string;
@@ -67,7 +72,7 @@ export interface Slide {
   readonly title: string;
   /** The anchors of the headings that it is under, the outermost first. */
   readonly headings: readonly string[];
-  /** The ids of the cells since the previous slide, which lead here although they may have no slide. */
+  /** The ids of the cells that lead here, although they may have no slide of their own. */
   readonly passedCells: readonly string[];
   /** The paragraphs that the lecturer speaks from. */
   readonly notes: readonly string[];
@@ -95,10 +100,10 @@ export function describeSlide({ content }: Slide): string {
       return content.headline;
     case "title":
       return content.question ?? "Only the heading.";
-    case "points":
-      return content.lead ?? content.items[0]!;
+    case "cells":
+      return content.parts[0]!.text;
     case "text":
-      return content.lead ?? (content.text.startsWith("|") ? "A table." : content.text);
+      return content.text.startsWith("|") ? "A table." : content.text;
     case "listing":
       return content.solution === undefined ? "A listing." : "A task, and then its solution.";
     case "poll":

@@ -2,10 +2,11 @@
 import { gameLevelNumbered } from "../../../course/levels/index.ts";
 import { slugger, titlesIn } from "../../../kernel/ipynb/browser.ts";
 import type { LessonCell } from "../../host/lessons.ts";
-import { deckOf as derivedDeckOf } from "./deck.ts";
+import { notesOfPoll } from "./cell-contents.ts";
+import { derivedDeckOf } from "./deck.ts";
 import { excerptsOf } from "./excerpt.ts";
 import type { Anchor, Reference, ScriptedSlide } from "./script.ts";
-import { letterOf, type Part, type Slide } from "./slide.ts";
+import type { Part, Slide } from "./slide.ts";
 
 /** The cells of other notebooks by slug, or why one could not be read. */
 export type Lenders = ReadonlyMap<string, readonly LessonCell[] | string>;
@@ -118,14 +119,7 @@ const proseOf = ({ cell }: Placed): readonly string[] =>
     ? []
     : [cell.source.replace(/^#+ .*\s*/, "")];
 
-function answerTo(part: Part): readonly string[] {
-  if (part.kind !== "poll") return [];
-  const { right, explanation, reasons = [] } = part.question;
-  return [
-    `**The answer is ${letterOf(right)}.** ${explanation}`,
-    ...reasons.flatMap((why, index) => (why ? `**${letterOf(index)}:** ${why}` : [])),
-  ];
-}
+const answerTo = (part: Part): readonly string[] => (part.kind === "poll" ? notesOfPoll(part.question) : []);
 
 const problem = (message: string): Part => ({ kind: "problem", message });
 

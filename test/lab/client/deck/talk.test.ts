@@ -3,11 +3,11 @@ import { Talk } from "../../../../src/lab/client/deck/talk.ts";
 import { deckOf } from "../../../../src/lab/shared/deck/deck.ts";
 
 const sources = {
-  first: "## First\n\n**One.**",
+  first: "## First\n\n- One.",
   poll: "Why?\n\n- so\n- because\n\n<details><summary>Answer</summary>\n\nIt is.\n\n</details>",
-  inner: "### Inner\n\n**Two.**",
+  inner: "### Inner\n\n- Two.",
   reading: "## Further reading\n\nA paper.",
-  last: "## Last\n\n**Three.**",
+  last: "## Last\n\n- Three.",
 };
 const slides = deckOf(
   Object.entries(sources).map(([id, source]) => ({ kind: "markdown", id, source, rightChoice: 0 })),

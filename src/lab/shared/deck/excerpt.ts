@@ -29,12 +29,10 @@ function endOf(lines: readonly Line[], start: number): number {
   const next = lines.findIndex(
     (line, index) => index > start && line.code.trim() !== "" && line.indent <= indent,
   );
-  if (next === -1) return lines.length;
-  if (!/^\s*[})\]]/.test(lines[next]!.code))
-    return lines.findLastIndex((line, index) => index < next && line.code.trim() !== "") + 1;
-  return /[{([]\s*$/.test(lines[next]!.code)
-    ? endOf(lines, next)
-    : next + Number(lines[next]!.indent === indent);
+  const closer = lines[next];
+  if (closer?.indent === indent && /^\s*[})\]]/.test(closer.code))
+    return /[{([]\s*$/.test(closer.code) ? endOf(lines, next) : next + 1;
+  return lines.slice(0, closer && next).findLastIndex(({ code }) => code.trim() !== "") + 1;
 }
 
 const nameIn = ({ code, indent }: Line): string | undefined =>

@@ -62,8 +62,7 @@ function partsOf(type: string, text: string, idOf: (name: string) => string): re
   if (type === "bullet_list")
     return itemsOf(text).map((item) => ({ kind: "item", text: item.replace(/^ *[-*+] +/, "").trim() }));
   const found = text.split("\n").map((line) => reference.exec(line.trim()));
-  if (found.includes(null))
-    return [{ kind: "words", text }];
+  if (found.includes(null)) return [{ kind: "words", text }];
   return found.map((match) => {
     const [, picks, lesson = null, cell, nth = 1] = match!;
     return {

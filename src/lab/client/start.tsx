@@ -6,11 +6,12 @@ import {
   reportMissingChunks,
   LoadError,
   useLoaded,
+  useHost,
   HostProvider,
   BarePage,
 } from "./ui/loading.tsx";
 import { useState, useErrorBoundary } from "preact/hooks";
-import { exerciseSlugIn, isGamePath, isPresenting, lessonSlugIn } from "./address.ts";
+import { exerciseSlugIn, isGamePath, isPresenting, lessonSlugIn, lessonUrl } from "./address.ts";
 import { HomePage } from "./home/home-page.tsx";
 import "@fontsource-variable/source-sans-3/wght.css";
 import "@fontsource-variable/jetbrains-mono/wght.css";
@@ -58,10 +59,21 @@ export function start(host: PageHost, gate = openGate): void {
 /** The router: the start page, /lessons/<slug>, /exercises/<slug> and /evening. */
 function App({ gate: Gate }: { readonly gate: Gate }) {
   const [path, setPath] = useState(location.pathname);
-  useListeners((signal) => addEventListener("popstate", () => setPath(location.pathname), { signal }), []);
+  const [isDeck, setIsDeck] = useState(isPresenting);
+  const follow = (): void => {
+    setPath(location.pathname);
+    setIsDeck(isPresenting());
+  };
+  useListeners((signal) => addEventListener("popstate", follow, { signal }), []);
   useFocusRecovery();
+  const { isDeckClosed } = useHost();
   const [lesson, exercise] = [lessonSlugIn(path), exerciseSlugIn(path)];
-  if (lesson !== null && isPresenting()) return <LazyRoute key="deck" load={deckPage} slug={lesson} />;
+  if (lesson !== null && isDeck)
+    return isDeckClosed ? (
+      <ClosedDeck slug={lesson} />
+    ) : (
+      <LazyRoute key="deck" load={deckPage} slug={lesson} />
+    );
   if (lesson !== null) return <LazyRoute key="lesson" load={lessonPage} slug={lesson} />;
   if (exercise !== null) {
     return (
@@ -73,6 +85,18 @@ function App({ gate: Gate }: { readonly gate: Gate }) {
   if (isGamePath(path)) return <LazyRoute key="evening" load={gamePage} slug="" />;
   return <HomePage />;
 }
+
+const ClosedDeck = ({ slug }: { readonly slug: string }) => (
+  <BarePage>
+    <main class="trouble">
+      <h1>The slides are on the projector</h1>
+      <p>
+        In a workshop, only the instructor can present a lesson. You can{" "}
+        <a href={lessonUrl(slug)}>read it here</a>.
+      </p>
+    </main>
+  </BarePage>
+);
 
 type PageComponent = ComponentType<{ readonly slug: string }>;
 

@@ -17,6 +17,7 @@ export interface Calls extends Omit<
   | "work"
   | "notebooks"
   | "isReferenceClosed"
+  | "isDeckClosed"
 > {
   readonly saveWork: WorkFiles["save"];
   readonly openWork: WorkFiles["open"];

@@ -65,6 +65,8 @@ export interface PageHost {
   reference(slug: string): Promise<string>;
   /** In a workshop, whether the instructor has yet to release the reference solution. */
   isReferenceClosed?(slug: string): boolean;
+  /** A workshop's participants have no slides, because those lead to the answers of the polls. */
+  readonly isDeckClosed?: boolean;
   /** Records that a hint was opened. @param nth its zero-based index. */
   noteHint(slug: string, nth: number): Promise<void>;
   /** Completions, documentation and type errors for a solution. */

@@ -39,7 +39,7 @@ async function openRoom(plan: string | undefined) {
     }),
   );
   const deck = async () => (await (await projector.locator("iframe").elementHandle()).contentFrame())!;
-  return { instructor, projector, phones, deck };
+  return { room, instructor, projector, phones, deck, contextOf };
 }
 
 const hintOn = async (instructor: Page): Promise<string> =>
@@ -151,6 +151,39 @@ describe("a lecture in a workshop", { timeout: 400_000, ...needs(whyNoBrowser) }
         return slideOf(await deck());
       })
       .toBe("cell:title");
+  });
+
+  it("gives the deck only to the instructor and the projector, and holds back the open poll's answer", async () => {
+    const { room, instructor, phones, contextOf } = await openRoom(undefined);
+    const [phone, visitor] = [phones[0]!, await (await contextOf(1280, 720)).newPage()];
+    const slides = `${room.address}lessons/01-bmc-meeting/?present#cell:ask-agree`;
+    await fetch(`${room.address}room/instructor/moves`, {
+      method: "POST",
+      headers: {
+        authorization: `Bearer ${new URL(room.instructorAddress).hash.slice(1)}`,
+        "content-type": "application/json",
+      },
+      body: JSON.stringify({ kind: "ask", lesson: "01-bmc-meeting", question: "ask-agree" }),
+    });
+    // The projector's page alone, without its key, makes nobody a presenter.
+    await visitor.goto(`${room.address}projector/#wrong`);
+    await visitor.getByRole("alert").waitFor();
+
+    for (const page of [phone, visitor, instructor]) await page.goto(slides);
+
+    expect(await slideOf(instructor)).toBe("cell:ask-agree");
+    for (const page of [phone, visitor]) {
+      await page.getByText("only the instructor can present").waitFor();
+      expect(await page.locator(".deck").count()).toBe(0);
+    }
+    await phone.setViewportSize({ width: 1280, height: 720 });
+    await phone.getByRole("button", { name: "Show it in the lesson" }).click();
+    const poll = phone.locator('[data-cell="ask-agree"]');
+    await poll.getByText("The poll is open.").waitFor();
+    expect(await phone.locator("a.present").count()).toBe(0);
+    await poll.press("Enter");
+    await phone.evaluate(async () => new Promise(requestAnimationFrame));
+    expect(await poll.getAttribute("class")).not.toContain("writing");
   });
 
   it("shows the instructor which round of the opening game each participant has reached", async () => {

@@ -227,6 +227,7 @@ function LessonHeader({ model, sections, tools }: HeaderProps) {
 
 /** Opens the slides at the section that is being read. */
 function PresentLink({ slug }: { readonly slug: string }) {
+  if (useHost().isDeckClosed) return null;
   const here = currentLocation.value;
   const section = here?.slug === slug ? here.section : "";
   return (

@@ -20,7 +20,9 @@ interface Props extends CellProps<ProseCellModel> {
 
 /** A text cell, which is rendered unless the learner chooses to edit it. */
 export function MarkdownCell({ cell, model, headings, hidden }: Props) {
-  if (cell.isEditing.value) return <TextEditor cell={cell} model={model} />;
+  // The source of a question contains its answer.
+  if (cell.isEditing.value && heldQuestion.value?.cell !== cell.id)
+    return <TextEditor cell={cell} model={model} />;
   return <RenderedText cell={cell} model={model} headings={headings} hidden={hidden} />;
 }
 

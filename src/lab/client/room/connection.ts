@@ -88,3 +88,6 @@ function onWake(wake: () => void): () => void {
 
 const either = (first: AbortSignal, second: AbortSignal | undefined): AbortSignal =>
   second ? AbortSignal.any([first, second]) : first;
+
+/** The sessionStorage key that marks a tab, with its frames, once the room has accepted it as the instructor's or the projector's. */
+export const presenterMark = "paxoslab:room:presenter";

@@ -15,6 +15,7 @@ import { navigate, Link } from "../ui/controls.tsx";
 import { useHost, useLoaded, BarePage } from "../ui/loading.tsx";
 import { currentLocation } from "../ui/reading-position.ts";
 import { RoomBar } from "./bar.tsx";
+import { presenterMark } from "./connection.ts";
 import { Member } from "./member.ts";
 import { vote } from "./question.tsx";
 import { SharedWork } from "./shared-work.ts";
@@ -26,7 +27,7 @@ const debounceMs = 2_000;
 const prefetchDelayMs = 3_000;
 
 // The entry point for participants: the static course site, connected to the room. Slides have nobody to connect.
-if (isPresenting()) startSite(siteHost);
+if (isPresenting() && sessionStorage.getItem(presenterMark) !== null) startSite(siteHost);
 else enterRoom(new Member());
 
 function enterRoom(member: Member): void {
@@ -167,6 +168,7 @@ function inRoom(host: PageHost, member: Member, work: SharedWork): PageHost {
   };
   return {
     ...host,
+    isDeckClosed: true,
     async saveLesson(slug, save) {
       reportAnswers(slug, save.cells);
       return thenSync(host.saveLesson(slug, save));

@@ -3,7 +3,7 @@ import { signal, type Signal } from "@preact/signals";
 import { renderSVG } from "uqr";
 import type { JoinInfo, OverallView } from "../../host/room.ts";
 import { isUnauthorized } from "../server.ts";
-import { pause, requestIdempotent } from "./connection.ts";
+import { pause, presenterMark, requestIdempotent } from "./connection.ts";
 
 export function QrCode({ link, label }: { readonly link: string; readonly label?: string }) {
   const name = label ?? "QR code for joining the workshop";
@@ -58,6 +58,7 @@ export function follow<View extends OverallView>(
       const latest = await requestIdempotent<View>("GET", `${path}?after=${shown?.version ?? 0}`, { key });
       // Discard a response that may predate an optimistic update, because it would undo that update.
       if (view.value !== shown) return await poll();
+      sessionStorage.setItem(presenterMark, "yes");
       view.value = latest;
       problem.value = null;
       setTimeout(() => void poll(), throttleMs);

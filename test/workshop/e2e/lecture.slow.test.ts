@@ -153,6 +153,21 @@ describe("a lecture in a workshop", { timeout: 400_000, ...needs(whyNoBrowser) }
       .toBe("cell:title");
   });
 
+  it("takes End, Home and B on the instructor's page", async () => {
+    const { instructor, projector } = await openRoom(undefined);
+    const position = instructor.locator(".slide-notes h2 .soft");
+    await instructor.getByLabel("On the projector").selectOption("04-duels");
+    await position.click();
+
+    await instructor.keyboard.press("End");
+    await position.getByText(/^(\d+) \/ \1$/).waitFor();
+    await instructor.keyboard.press("Home");
+    await position.getByText(/^1 \//).waitFor();
+    await instructor.keyboard.press("b");
+
+    await expect.poll(async () => projector.locator(".projector").getAttribute("data-blank")).toBe("true");
+  });
+
   it("gives the deck only to the instructor and the projector, and holds back the open poll's answer", async () => {
     const { room, instructor, phones, contextOf } = await openRoom(undefined);
     const [phone, visitor] = [phones[0]!, await (await contextOf(1280, 720)).newPage()];

@@ -13,7 +13,8 @@ export interface Cue {
   readonly notes: readonly string[];
   /** The id of the question's cell, if the slide is a poll. */
   readonly poll: string | null;
-  readonly next: { readonly title: string; readonly description: string } | null;
+  /** The title of the next slide. */
+  readonly next: string | null;
 }
 
 /** The slides of a plan's step: those under one heading, up to another. An empty anchor sets no limit. */

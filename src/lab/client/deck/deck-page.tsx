@@ -39,8 +39,8 @@ const isProjected = (): boolean => window.frameElement !== null;
 
 function Deck({ talk, material }: DeckProps) {
   const { slide, clicker } = talk.visit.value;
-  const { send, showNotes, problem } = useCommands(talk);
-  useEffect(() => prepareKnobs(talk, material), [slide]);
+  const { send, showNotes, problem } = useCommands(talk, material);
+  useEffect(() => prepareKnobs(talk, material), [slide, talk.hasBegun.value]);
   useEffect(() => () => material.knobRuns.close(), []);
   const cell = cellWithKnobs(slide, material);
   const status = clicker.status.value;
@@ -90,7 +90,7 @@ function Deck({ talk, material }: DeckProps) {
 }
 
 /** Connects the talk to the keys, the address bar, the notes and the instructor's page. */
-function useCommands(talk: Talk) {
+function useCommands(talk: Talk, material: Material) {
   const problem = useSignal<string | null>(null);
   const notes = useRef<Window | null>(null);
   const send = useMemo(
@@ -99,12 +99,14 @@ function useCommands(talk: Talk) {
   );
   const showNotes = (): void => {
     if (notes.current?.closed === false) return notes.current.focus();
-    notes.current = openNotes(talk, onKey);
+    notes.current = openNotes(
+      talk,
+      onKey,
+      () => talk.next && <Still slide={talk.next} material={material} />,
+    );
     problem.value = notes.current ? null : "Allow pop-ups for this page to see the notes.";
   };
-  const onKey = keyHandler((command) =>
-    command.kind === "choose" && command.key === "N" ? showNotes() : send(command),
-  );
+  const onKey = keyHandler((command) => (command.kind === "notes" ? showNotes() : send(command)));
   useListeners(
     (signal) => {
       addEventListener("keydown", onKey, { capture: true, signal });
@@ -149,7 +151,9 @@ function cellWithKnobs(slide: Slide, { cells }: Material): CodeCellModel | undef
 }
 
 /** Runs the next cell that has knobs in advance, so that its switch responds at once. */
-function prepareKnobs({ slides, visit }: Talk, material: Material): void {
+function prepareKnobs({ slides, visit, hasBegun }: Talk, material: Material): void {
+  // Opening a notebook must run none of its cells.
+  if (!hasBegun.peek()) return;
   const index = slides.indexOf(visit.peek().slide);
   const cell = slides
     .slice(index, index + 2)
@@ -158,22 +162,31 @@ function prepareKnobs({ slides, visit }: Talk, material: Material): void {
   if (cell) void material.knobRuns.prepare(cell);
 }
 
-/** Every slide on a page of its own. */
-function Pages({ slides, material }: { readonly slides: readonly Slide[]; readonly material: Material }) {
-  const clickers = useMemo(() => slides.map(() => new Clicker("paper")), []);
+interface StillProps {
+  readonly slide: Slide;
+  readonly material: Material;
+  readonly position?: string;
+}
+
+/** A slide that takes no keys and shows no answer. */
+function Still({ slide, material, position }: StillProps) {
+  const clicker = useMemo(() => new Clicker("paper"), [slide]);
   return (
-    <div class="pages">
-      {slides.map((slide, index) => (
-        <section key={slide.id} class="slide">
-          <SlideBody {...material} slide={slide} clicker={clickers[index]!} />
-          <footer>
-            <span>
-              {index + 1} / {slides.length}
-            </span>
-            <Line text={slide.title} />
-          </footer>
-        </section>
-      ))}
-    </div>
+    <section class="slide">
+      <SlideBody key={clicker.key} {...material} {...{ slide, clicker }} />
+      <footer>
+        <span>{position}</span>
+        <Line text={slide.title} />
+      </footer>
+    </section>
   );
 }
+
+/** Every slide on a page of its own. */
+const Pages = ({ slides, material }: { readonly slides: readonly Slide[]; readonly material: Material }) => (
+  <div class="pages">
+    {slides.map((slide, index) => (
+      <Still key={slide.id} {...{ slide, material }} position={`${index + 1} / ${slides.length}`} />
+    ))}
+  </div>
+);

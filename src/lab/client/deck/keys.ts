@@ -1,11 +1,13 @@
-/** What the lecturer can ask of a deck. A clicker sends only PageDown, PageUp, a full stop, F5 and Escape. */
+/** What the lecturer can ask of a deck. A clicker sends PageDown and PageUp or arrows, B or a full stop, F5 and Escape. */
 export type Command =
   /** The next or previous thing on this slide, or else the neighbouring slide. */
   | { readonly kind: "press"; readonly by: Direction }
   | { readonly kind: "slide"; readonly by: Direction }
+  | { readonly kind: "jump"; readonly to: "first" | "last" }
   /** A capital letter picks an answer or a line to strike, and a digit a round of the opening game. */
   | { readonly kind: "choose"; readonly key: string }
-  | { readonly kind: "blank" };
+  | { readonly kind: "blank" }
+  | { readonly kind: "notes" };
 
 export type Direction = 1 | -1;
 
@@ -24,19 +26,26 @@ const commands: Readonly<Record<string, Command>> = {
   ArrowLeft: { kind: "press", by: -1 },
   ArrowDown: { kind: "slide", by: 1 },
   ArrowUp: { kind: "slide", by: -1 },
+  Home: { kind: "jump", to: "first" },
+  End: { kind: "jump", to: "last" },
   ".": { kind: "blank" },
+  B: { kind: "blank" },
+  N: { kind: "notes" },
 };
 
 /** Null if the key means nothing, or belongs to the browser or to the focused control. */
 export function commandOf(event: KeyboardEvent): Command | null {
-  const { key, altKey, ctrlKey, metaKey } = event;
+  const { key, altKey, ctrlKey, metaKey, shiftKey } = event;
   if (altKey || ctrlKey || metaKey) return null;
   // The element may be in the window of the notes, so `instanceof` would not know it.
   const { localName = "" } = event.composedPath()[0] as Partial<Element>;
   const isTaken =
     /^(input|select|textarea)$/.test(localName) || (key === " " && /^(button|summary)$/.test(localName));
   if (isTaken && !key.startsWith("Page")) return null;
-  return commands[key] ?? (/^[a-z1-9]$/i.test(key) ? { kind: "choose", key: key.toUpperCase() } : null);
+  // The case of a letter says nothing, because Caps Lock inverts it.
+  const name = key.length === 1 ? key.toUpperCase() : key;
+  if ((shiftKey ? /^[A-Z1-9]$/ : /^[1-9]$/).test(name)) return { kind: "choose", key: name };
+  return shiftKey && key === " " ? commands["PageUp"]! : (commands[name] ?? null);
 }
 
 /** Passes each command on. F5 fills the screen instead of reloading the page, since a clicker sends it to start a talk. */

@@ -1,23 +1,25 @@
 /** The lecturer's notes, for the second window and for the instructor's page. */
-import { render } from "preact";
+import { signal } from "@preact/signals";
+import { render, type ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Cue } from "./channel.ts";
 import { Line, Prose } from "./words.tsx";
 
-export const Notes = ({ cue: { position, title, notes, next } }: { readonly cue: Cue }) => (
+interface NotesProps {
+  readonly cue: Cue;
+  /** A drawing of the next slide, which replaces its title. */
+  readonly children?: ComponentChildren;
+}
+
+export const Notes = ({ cue: { position, title, notes, next }, children }: NotesProps) => (
   <div class="slide-notes">
     <h2>
       <span class="soft">{position}</span> <Line text={title} />
     </h2>
     <Prose text={notes.join("\n\n")} />
-    <p class="next-slide">
-      <strong>Next:</strong> {next === null && "the end."}
-      {next && (
-        <Line
-          text={`${next.title === title ? "" : `*${next.title}.* `}${next.description.split("\n", 1)[0]}`}
-        />
-      )}
-    </p>
+    <div class="next-slide">
+      <strong>Next:</strong> {next === null ? "the end." : (children ?? <Line text={next} />)}
+    </div>
   </div>
 );
 
@@ -43,7 +45,11 @@ function Clock({ began }: { readonly began: number }) {
  *
  * @returns null if the browser has blocked the window.
  */
-export function openNotes(talk: { readonly cue: Cue }, onKey: (event: KeyboardEvent) => void): Window | null {
+export function openNotes(
+  talk: { readonly cue: Cue },
+  onKey: (event: KeyboardEvent) => void,
+  drawNext: () => ComponentChildren,
+): Window | null {
   const notes = open("", "_blank", "popup,width=720,height=760");
   if (notes === null) return null;
   const { head, body, documentElement } = notes.document;
@@ -51,11 +57,19 @@ export function openNotes(talk: { readonly cue: Cue }, onKey: (event: KeyboardEv
   documentElement.lang = "en";
   for (const { href } of document.querySelectorAll<HTMLLinkElement>("link[rel=stylesheet]"))
     head.append(Object.assign(notes.document.createElement("link"), { rel: "stylesheet", href }));
+  // A slide measures itself as it is drawn, so it is drawn again when this window's styles and fonts arrive.
+  const loads = signal(0);
+  head.addEventListener("load", () => loads.value++, { capture: true });
+  notes.document.fonts.addEventListener("loadingdone", () => loads.value++);
   const began = Date.now();
   const Page = () => (
     <main class="notes-window">
       <Clock began={began} />
-      <Notes cue={talk.cue} />
+      <Notes cue={talk.cue}>
+        <div key={loads.value} class="preview" inert>
+          {drawNext()}
+        </div>
+      </Notes>
     </main>
   );
   render(<Page />, body);

@@ -17,7 +17,7 @@ import { recordedAnswer, tablesOfCards } from "../repair/checker.ts";
 import { Chamber, plans } from "../repair/chamber.tsx";
 import { BoardSlide } from "./board.tsx";
 import { Fit } from "./canvas.tsx";
-import { indexOfLetter, useBeats, useStatus, type Clicker } from "./clicker.ts";
+import { howToChoose, indexOfLetter, useBeats, useStatus, type Clicker } from "./clicker.ts";
 
 interface RoundProps {
   readonly round: number;
@@ -64,7 +64,10 @@ function Round({ round: index, clicker }: RoundProps) {
   };
   const { model, taps, turn } = useMemo(() => attackOn("attack", tables), [index]);
   const [beat, picked] = useCards(clicker, taps.length + 1, round, right, 1);
-  useStatus(clicker, beat <= taps.length ? `move ${beat} of ${taps.length}` : "");
+  useStatus(
+    clicker,
+    beat <= taps.length ? `move ${beat} of ${taps.length}` : picked === right ? "" : howToChoose,
+  );
   const answer = useMemo(() => {
     if (picked === -1) return null;
     const tried = [...tables, ownTables[picked]!];
@@ -132,6 +135,7 @@ function Finale({ clicker }: RoundProps) {
   const { cards, rule, question } = chamberQuestion;
   const right = cards.findIndex(({ table }) => table === tableOf(rule, rule.correct));
   const [, picked] = useCards(clicker, 0, chamberQuestion, right);
+  useStatus(clicker, picked === right ? "" : howToChoose);
   const meeting = useMemo(() => meetingWith(correctTables(rounds.length), cards[picked]?.table), [picked]);
   return (
     <section class="run" aria-label={question}>

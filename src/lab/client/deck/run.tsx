@@ -9,7 +9,7 @@ import { Narration } from "../player/narration.tsx";
 import { Coloured } from "../player/panels.tsx";
 import { answersIn, choicesFrom, walkThrough, winningAnswers } from "../player/walk.ts";
 import { Fit } from "./canvas.tsx";
-import { indexOfLetter, useBeats, useStatus, type Clicker } from "./clicker.ts";
+import { howToChoose, indexOfLetter, useBeats, useStatus, type Clicker } from "./clicker.ts";
 import { FreeSpace, RunPicture, WithPlayerStyles } from "./pictures.tsx";
 
 interface Props {
@@ -125,6 +125,7 @@ function Game({ playback: whole, clicker }: Props) {
     const next = [...earlier, indexOfLetter(letter)];
     if (choicesFrom(whole, next).size === next.length) setGiven(next);
   };
+  useStatus(clicker, question === undefined ? "" : howToChoose);
   const step = run.moves.length;
   return (
     <section class={question === undefined ? "run game over" : "run game"} aria-label={whole.title}>
@@ -198,7 +199,7 @@ function Attack({ attack: playback, method, clicker }: Strike & Pick<Props, "cli
   const { turn = 1 } = listing;
   const { length } = run.moves;
   const [step] = useBeats(clicker, length, { first: Math.min(turn, length) });
-  useStatus(clicker, `step ${step} of ${length}`);
+  useStatus(clicker, `Shift + letter strikes a line · step ${step} of ${length}`);
   const votes = votesAt(playback, run.moves, step);
   const handled = listing.steps[step - 1] ?? { ran: [] };
   return (

@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { diagramMime, type Diagram } from "../../../figures/index.ts";
 import type { MimeBundle } from "../../host/lessons.ts";
-import { diagramStyles, sanitisedSvg } from "../outputs/diagram-view.tsx";
+import { sanitisedSvg, sheetFor } from "../outputs/diagram-view.tsx";
 import { mimeText } from "../outputs/parse.ts";
 import { PlotlyFigure } from "../outputs/plotly-figure.tsx";
 import { useListeners } from "../ui/hooks.ts";
@@ -25,7 +25,7 @@ export function DiagramWithWords({ data, words }: Props) {
   useLayoutEffect(() => {
     const [around, host, text] = [parts.current!, picture.current!, said.current!];
     const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
-    root.adoptedStyleSheets = [diagramStyles];
+    root.adoptedStyleSheets = [sheetFor(host)];
     const wide = sanitisedSvg(mimeText(data["text/html"]));
     const narrow = sanitisedSvg((data[diagramMime] as Diagram).narrow ?? "");
     const layOut = (): void => void (wide && arrange(around, root, text, { wide, narrow }));

@@ -6,6 +6,7 @@ import type { MimeBundle } from "../../host/lessons.ts";
 import { useWidth } from "../ui/use-width.ts";
 import { LiveDiagram } from "./live-diagram.ts";
 import { mimeText } from "./parse.ts";
+import { sharedStyle } from "./shared-style.ts";
 
 /** Provides the function that injects a fault into the run that a diagram shows. */
 export const ChangeRun = createContext<((diagram: MimeBundle, change: Change) => void) | null>(null);
@@ -23,7 +24,7 @@ export function DiagramView({ data }: { readonly data: MimeBundle }) {
   const drawing = useMemo(() => sanitisedSvg(source), [source]);
   useLayoutEffect(() => {
     if (!host.current || width === 0) return;
-    live.current ??= new LiveDiagram(host.current, [diagramStyles]);
+    live.current ??= new LiveDiagram(host.current, [sheetFor(host.current)]);
     const change = isChangeable && changeRun ? (fault: Change) => changeRun(data, fault) : null;
     drawing?.setAttribute("class", `paxoslab-st ${fit}`);
     live.current.show(drawing, change);
@@ -57,8 +58,7 @@ function fitOf(html: string, availableWidth: number, hasNarrow: boolean): "fits"
   return hasNarrow ? "narrow" : "scrolls";
 }
 
-export const diagramStyles = new CSSStyleSheet();
-diagramStyles.replaceSync(`${allStyles}${tipStyle}
+export const sheetFor = sharedStyle(`${allStyles}${tipStyle}
 :host { display: block; contain: content; }
 .paxoslab-st, .paxoslab-st text { font-family: var(--sans); }
 /* The same border as the player. */

@@ -9,10 +9,10 @@ import { isPrinting } from "./printing.ts";
 import { useIdle, useIsNear, whenLongIdle } from "../ui/hooks.ts";
 import { FrameQueue } from "./frame-queue.ts";
 import { Button } from "../ui/controls.tsx";
+import { sharedStyle } from "./shared-style.ts";
 
 /** The course's own style sheets. Styles from a notebook's outputs are never added here. */
-const sheet = new CSSStyleSheet();
-sheet.replaceSync(
+const sheetFor = sharedStyle(
   `:host { display: block; } a { color: var(--accent); } ${verdictStyle}${judgedStyle}${runsStyle}`,
 );
 const known = new Set([verdictStyle, judgedStyle, runsStyle]);
@@ -34,7 +34,7 @@ export function CourseHtml({ html }: { readonly html: string }) {
   useLayoutEffect(() => {
     if (text === null) return;
     const root = host.current!.shadowRoot ?? host.current!.attachShadow({ mode: "open" });
-    root.adoptedStyleSheets = [sheet];
+    root.adoptedStyleSheets = [sheetFor(host.current!)];
     root.innerHTML = text;
     for (const [index, element] of root.querySelectorAll<HTMLElement>(".player-place").entries()) {
       const playback = playbacks[index];

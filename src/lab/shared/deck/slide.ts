@@ -93,29 +93,5 @@ export function findSlide(slides: readonly Slide[], anchor: string): number {
   return slides.findIndex(({ headings }) => headings.includes(anchor) || headings.includes(slug));
 }
 
-/** Says what a slide has, to a lecturer who has yet to show it. */
-export function describeSlide({ content }: Slide): string {
-  switch (content.kind) {
-    case "written":
-      return content.headline;
-    case "title":
-      return content.question ?? "Only the heading.";
-    case "cells":
-      return content.parts[0]!.text;
-    case "text":
-      return content.text.startsWith("|") ? "A table." : content.text;
-    case "listing":
-      return content.solution === undefined ? "A listing." : "A task, and then its solution.";
-    case "poll":
-      return `A poll: ${content.question.text}`;
-    case "output":
-      return "A figure.";
-    case "level":
-      return `Level ${content.level}.`;
-    case "round":
-      return `Round ${content.round + 1} of the game.`;
-  }
-}
-
 /** The letter of a choice. */
 export const letterOf = (index: number): string => String.fromCharCode(65 + index);

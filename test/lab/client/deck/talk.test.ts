@@ -54,3 +54,26 @@ test("the key that ends a black screen does nothing else", () => {
 
   expect([talk.isBlank.value, talk.visit.value.slide.cell]).toEqual([false, "first"]);
 });
+
+test("Home and End open the first and the last slide, of the deck or of a step", () => {
+  const talk = new Talk("lesson", slides, "cell:poll");
+  const jump = (to: "first" | "last", bounds?: Parameters<Talk["run"]>[1]): string => {
+    talk.run({ kind: "jump", to }, bounds);
+    return talk.visit.value.slide.cell;
+  };
+
+  expect([jump("last"), jump("first")]).toEqual(["last", "first"]);
+  expect(jump("last", { section: "first", until: "inner", asked: [] })).toBe("poll");
+});
+
+test.each([
+  ["press", "end"],
+  ["slide", "unanswered"],
+] as const)("going back to a poll that was left by a %s opens it as “%s”", (kind, opensAt) => {
+  const talk = new Talk("lesson", slides, "cell:poll");
+  talk.run({ kind, by: 1 });
+
+  talk.run({ kind: "press", by: -1 });
+
+  expect(talk.visit.value).toMatchObject({ slide: { cell: "poll" }, clicker: { opensAt } });
+});

@@ -12,6 +12,7 @@ test.each([
   [{ choices }, 1, "show right answer"],
   [{ choices, isRightShown: true }, 1, "end question"],
   [{ choices }, -1, "open question again"],
+  [{ isOpen: true }, -1, "open question again"],
   [
     { own: { choices: null }, choices: [{ choice: "a rude word", count: 1, isRight: false }] },
     1,

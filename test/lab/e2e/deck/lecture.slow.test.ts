@@ -76,16 +76,67 @@ describeDecks("a lecture", ({ open, workFolder }) => {
   test("plays the answer that the room calls out, and then puts it right", async () => {
     const page = await open("/lessons/03-failures?present#cell:speak-you");
 
-    await press(page, "b");
+    await shows(page, "Shift + letter");
+    await press(page, "Shift+B");
     await shows(page, "That did harm.");
     await press(page, "PageDown");
     await shows(page, "Goal met.");
   });
 
+  test("blanks the screen on B, and leaves the game unanswered", async () => {
+    const page = await open("/lessons/03-failures?present#cell:speak-you");
+
+    await press(page, "b");
+
+    expect(await page.locator(".deck").getAttribute("data-blank")).toBe("true");
+    expect(await page.locator(".game:not(.over)").count()).toBe(1);
+  });
+
+  test.each([
+    ["02-single-decree?present#cell:ask-scattered-votes", '[data-right="true"]'],
+    ["03-failures?present#cell:speak-you", ".game.over"],
+  ])("going back into %s shows the answer only once it has been given", async (path, answer) => {
+    const page = await open(`/lessons/${path}`);
+    await press(page);
+    const slide = await slideOf(page);
+    const comeBack = async (): Promise<number> => {
+      while ((await slideOf(page)) !== slide) await press(page, "PageUp");
+      return page.locator(answer).count();
+    };
+
+    await press(page, "ArrowDown");
+    expect(await comeBack()).toBe(0);
+    while ((await slideOf(page)) === slide) await press(page, "PageDown");
+    expect(await comeBack()).toBe(1);
+  });
+
+  test("runs no cell before the first key", async () => {
+    const page = await open("/lessons/05-multi-paxos?present#cell:hidden-rows");
+    await page.locator(".knobs").waitFor();
+    await page.waitForLoadState("networkidle");
+    expect(page.workers()).toEqual([]);
+
+    await Promise.all([page.waitForEvent("worker"), press(page, "b")]);
+  });
+
+  test("draws the next slide in the notes, unanswered", async () => {
+    const page = await open("/lessons/02-single-decree?present#cell:ask-scattered-votes");
+    await press(page);
+    const choices = await page.locator(".poll li").allTextContents();
+    await press(page, "ArrowUp");
+
+    const [notes] = await Promise.all([page.waitForEvent("popup"), page.keyboard.press("n")]);
+
+    await expect.poll(async () => notes.locator(".preview .poll li").allTextContents()).toEqual(choices);
+    await notes.keyboard.press("ArrowDown");
+    await notes.locator(".preview .poll").waitFor({ state: "detached" });
+    await notes.locator(".preview .slide-body").waitFor();
+  });
+
   test("strikes the line whose letter is pressed", async () => {
     const page = await open("/lessons/02-single-decree?present#cell:listing-strikes");
 
-    await press(page, "g");
+    await press(page, "Shift+G");
 
     await shows(page, "Line G would have changed this step.");
   });
@@ -95,7 +146,7 @@ describeDecks("a lecture", ({ open, workFolder }) => {
 
     await press(page, "4");
     await shows(page, /^Round 4\./);
-    await press(page, "a");
+    await press(page, "Shift+A");
     await shows(page, "✕ Always, unless it has voted in a newer attempt.");
   });
 

@@ -65,13 +65,13 @@ export async function flawsInDeck(page: Page): Promise<readonly string[]> {
     last = slide;
     await look();
     for (const letter of await page.locator(".run button > b").allTextContents()) {
-      await look(letter);
+      await look(`Shift+${letter}`);
       await look("PageUp");
     }
     if (explored.has(slide)) return;
     explored.add(slide);
     for (const letter of await page.locator(".letters button").allTextContents()) {
-      await look(letter);
+      await look(`Shift+${letter}`);
       while (!/step (\d+) of \1$/.test(await page.locator(".slide > footer [role=status]").innerText()))
         await look("PageDown");
     }

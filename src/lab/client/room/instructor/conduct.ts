@@ -37,9 +37,10 @@ export function moveOnOverlay(
 
 /** Free text is never shown by the key, because the instructor has to read it first. */
 function moveOnPoll({ isOpen, isRightShown, choices }: QuestionSummary, by: Direction): PlannedMove {
-  if (by < 0 && !isOpen) return { words: "reopen the question", move: { kind: "open question again" } };
-  if (by > 0 && isOpen) return { words: "close the question", move: { kind: "close question" } };
-  if (by > 0 && !isRightShown && choices?.some(({ isRight }) => isRight))
+  // Going back leaves an open question open, because dismissing it would let the lesson and the next slide show its answer.
+  if (by < 0) return { words: "reopen the question", move: { kind: "open question again" } };
+  if (isOpen) return { words: "close the question", move: { kind: "close question" } };
+  if (!isRightShown && choices?.some(({ isRight }) => isRight))
     return { words: "reveal the correct answer", move: { kind: "show right answer" } };
   return { words: "dismiss the question", move: { kind: "end question" } };
 }

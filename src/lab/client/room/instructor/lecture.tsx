@@ -28,6 +28,9 @@ function cueIn(view: InstructorView): Cue | null {
   return isThere ? cue : null;
 }
 
+const isShowingSlides = (view: InstructorView): boolean =>
+  cueIn(view) !== null && moveOnOverlay(view, 1) === null;
+
 function actionFor(view: InstructorView, command: Extract<Command, { by: Direction }>): KeyAction | null {
   const { by, kind } = command;
   const cue = cueIn(view);
@@ -56,7 +59,9 @@ function planAction(view: InstructorView, by: Direction): KeyAction | null {
 
 function carryOut(command: Command): void {
   const view = instructor.view.value;
-  if (!("by" in command)) post({ kind: "turn", command });
+  if (command.kind === "jump") {
+    if (view && isShowingSlides(view)) post({ kind: "turn", command, bounds: boundsOf(view, asked.value) });
+  } else if (!("by" in command)) post({ kind: "turn", command });
   else if (view) actionFor(view, command)?.act();
 }
 

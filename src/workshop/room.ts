@@ -73,6 +73,10 @@ export class Room {
     });
   }
 
+  get questions(): RoomSettings["questions"] {
+    return this.#settings.questions;
+  }
+
   get state(): RoomState {
     return this.#state;
   }

@@ -4,6 +4,8 @@ import * as v from "valibot";
 import { loadExercise } from "../judge/core/index.ts";
 import { type NameTaken, type NewKey, roomHeader, type SequencedAction } from "../lab/host/room.ts";
 import { HttpError } from "../lab/server/http.ts";
+import { currentChoice } from "../lab/shared/cells.ts";
+import type { CourseQuestions } from "./plan.ts";
 import type { Room } from "./room.ts";
 import { type Participant, questionKey, type RoomState } from "./room/state.ts";
 import { recordsToCsv } from "../platform/files/index.ts";
@@ -202,7 +204,7 @@ function addInstructorRoutes(app: FastifyInstance, room: Room): void {
 
   app.get("/room/instructor/results.csv", async (request, reply) => {
     requireInstructor(room, request);
-    return reply.type("text/csv; charset=utf-8").send(resultsCsv(room.state));
+    return reply.type("text/csv; charset=utf-8").send(resultsCsv(room.state, room.questions));
   });
 }
 
@@ -234,13 +236,15 @@ const csvColumns = [
   "questions answered",
   "question",
   "answer",
+  "lesson",
+  "correct",
 ];
 
 /**
  * The results as CSV. There is a row for each participant and attempted exercise (or a single row if they attempted
- * none), followed by a row for each answer to the instructor's custom questions.
+ * none), followed by a row for each answer to the instructor's custom questions, and then to those of the course.
  */
-export function resultsCsv({ participants, ownQuestions }: RoomState): string {
+export function resultsCsv({ participants, ownQuestions }: RoomState, questions: CourseQuestions): string {
   const everybody = [...participants.values()];
   const answers = ownQuestions.flatMap(({ text, isAnonymous }, index) => {
     const earlier = ownQuestions.slice(0, index).filter((entry) => entry.text === text).length;
@@ -256,8 +260,22 @@ export function resultsCsv({ participants, ownQuestions }: RoomState): string {
       .map((row) => ({ ...row, participant: "" }))
       .toSorted((a, b) => a.answer.localeCompare(b.answer));
   });
+  const ofCourse = everybody.flatMap((participant) => courseAnswerRows(participant, questions));
   // Excel needs the byte order mark.
-  return `\uFEFF${recordsToCsv([...everybody.flatMap(exerciseRows), ...answers], csvColumns)}`;
+  return `\uFEFF${recordsToCsv([...everybody.flatMap(exerciseRows), ...answers, ...ofCourse], csvColumns)}`;
+}
+
+/** A question that the course no longer has is listed by its id, and its answer is not marked. */
+function courseAnswerRows({ name, answers }: Participant, questions: CourseQuestions): readonly CsvRow[] {
+  return [...answers].flatMap(([key, given]): readonly CsvRow[] => {
+    const [lesson = "", id = ""] = key.split("#");
+    if (lesson === "") return [];
+    const known = questions.get(key);
+    const answer = currentChoice(given, known?.formerChoices);
+    const index = known?.choices.indexOf(answer) ?? -1;
+    const correct = index === -1 ? "" : index === known?.right ? "yes" : "no";
+    return [{ participant: name, question: known?.text ?? id, answer, lesson, correct }];
+  });
 }
 
 function exerciseRows({ name, answers, checks }: Participant): readonly CsvRow[] {

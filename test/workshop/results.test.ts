@@ -1,6 +1,7 @@
 import Papa from "papaparse";
 import { expect, test } from "vitest";
 import type { ParticipantAction, CustomQuestion } from "../../src/lab/host/room.ts";
+import type { CourseQuestions } from "../../src/workshop/plan.ts";
 import { resultsCsv } from "../../src/workshop/routes.ts";
 import { applyEvent } from "../../src/workshop/room/apply-event.ts";
 import { emptyRoom, type RoomEvent } from "../../src/workshop/room/state.ts";
@@ -24,8 +25,11 @@ const says = (participant: number, question: string, choice: string): RoomEvent 
 const checks = (participant: number, exercise: string): RoomEvent =>
   does(participant, { kind: "checked", exercise, points: 1, of: 1, failing: null, idea: null, text: "" });
 
+const questions: CourseQuestions = new Map([
+  ["01#ask", { text: "How many?", choices: ["two", "three"], right: 1, formerChoices: { "3": "three" } }],
+]);
 const csvAfter = (...events: readonly RoomEvent[]): string =>
-  resultsCsv(events.reduce(applyEvent, emptyRoom));
+  resultsCsv(events.reduce(applyEvent, emptyRoom), questions);
 const answersIn = (csv: string): readonly unknown[] =>
   Papa.parse<Record<string, string>>(csv.slice(1).trimEnd(), { header: true })
     .data.filter(({ question }) => question !== "")
@@ -71,4 +75,21 @@ test("the results CSV lists anonymous answers without names, and not in particip
     says(2, "1", "no"),
   );
   expect(answersIn(csv).map(String)).toEqual([",Clear?,no", ",Clear?,yes"]);
+});
+
+test("the results CSV has each answer to a question of the course, and says whether it is correct", () => {
+  const votes = (participant: number, question: string, choice: string): RoomEvent =>
+    does(participant, { kind: "chose", lesson: "01", question, choice });
+  const csv = csvAfter(
+    joins(1, "Asha"),
+    joins(2, "Ben"),
+    votes(1, "ask", "3"),
+    votes(2, "ask", "two"),
+    votes(2, "gone", "=1+1"),
+  );
+  expect(csv.trimEnd().split("\n").slice(3)).toEqual([
+    "Asha,,,,,,How many?,three,01,yes",
+    "Ben,,,,,,How many?,two,01,no",
+    "Ben,,,,,,gone,'=1+1,01,",
+  ]);
 });

@@ -122,6 +122,12 @@ describe("a workshop on three screens: instructor, projector and phone", needs(w
       .locator(".lesson-question")
       .getByRole("radio", { name: "all three", checked: true })
       .waitFor();
+    const wordsOf = async (rows: Locator) =>
+      (await rows.allTextContents()).map((row) => row.replaceAll(/\s/g, ""));
+    const projected = await wordsOf(projector.locator(".poll li"));
+    expect(projected[0]).toMatch(/^A./);
+    for (const rows of [".room-choices label", '[data-cell="ask-agree"] .choice'])
+      expect(await wordsOf(phone.locator(rows))).toEqual(projected);
     const answer = phone.locator(".explanation, .choice[data-right=true], #safety-and-liveness");
     expect(await answer.count()).toBe(0);
     await press("Close the question and show the answers");

@@ -99,7 +99,7 @@ describe("a workshop whose server is killed and restarted", needs(whyNoBrowser),
       .first()
       .click();
   const answer = async (page: Page, choice: string): Promise<void> =>
-    page.getByRole("radio", { name: choice, exact: true }).check();
+    page.getByRole("radio", { name: new RegExp(`^[A-Z] ${choice}$`) }).check();
   const results = async (): Promise<readonly Record<string, string>[]> => {
     const headers = { authorization: `Bearer ${server.instructor.split("#")[1]}` };
     const response = await fetch(`${server.address}room/instructor/results.csv`, { headers });

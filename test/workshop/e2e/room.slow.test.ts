@@ -53,7 +53,7 @@ describe("a workshop", needs(whyNoBrowser), () => {
   };
   const answer = async (page: Page, choice: string): Promise<void> => {
     const question = page.locator('[data-cell="ask-agree"]');
-    await question.getByLabel(choice, { exact: true }).check();
+    await question.getByLabel(new RegExp(`^[A-Z] ${choice}$`)).check();
   };
 
   beforeAll(async () => {

@@ -231,7 +231,7 @@ const signatures: Readonly<Record<string, readonly RegExp[]>> = {
   ],
   "the verdicts of a grading run": [/^\["seed of the class",/],
   "the results of a workshop": [
-    /^\uFEFF?participant,exercise,points,of,passed,questions answered,question,answer\r?\n/,
+    /^\uFEFF?participant,exercise,points,of,passed,questions answered,question,answer(?:,|\r?\n)/,
   ],
 };
 

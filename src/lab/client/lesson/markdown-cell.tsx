@@ -11,6 +11,7 @@ import { RestoreCellButton, CellActions, type CellProps } from "./cell-actions.t
 import { editCell } from "./commands.ts";
 import { explainTerm, withTerms } from "./terms.ts";
 import { QuestionForm } from "../question/question-form.tsx";
+import { letterOf } from "../../shared/deck/slide.ts";
 import { answerTo, commit, heldQuestion, settlingCells } from "../question/settling.ts";
 
 interface Props extends CellProps<ProseCellModel> {
@@ -112,7 +113,9 @@ function QuestionView({
   const isHeld = heldQuestion.value?.cell === cell.id;
   const vote = isHeld ? heldQuestion.value!.choose : null;
   const shown = cell.shownQuestion.value ?? question;
-  const choices = question.choices.map((choice, index) => shown.choices[index] ?? choice);
+  const choices = question.choices.map(
+    (choice, index) => `${isHeld ? `**${letterOf(index)}** ` : ""}${shown.choices[index] ?? choice}`,
+  );
   return (
     <QuestionForm
       name={cell.id}

@@ -1,5 +1,6 @@
 import { useState } from "preact/hooks";
 import type { AskedQuestion, CustomQuestion, RoomView } from "../../host/room.ts";
+import { letterOf } from "../../shared/deck/slide.ts";
 import { lessonUrl } from "../address.ts";
 import { roomVote } from "../question/settling.ts";
 import { navigate, Button } from "../ui/controls.tsx";
@@ -48,9 +49,9 @@ export function RoomQuestion({
       )}
       {answers && (
         <span class="room-answers">
-          {answers.map(({ choice, count }) => (
+          {answers.map(({ choice, count }, index) => (
             <span key={choice} class="room-answer">
-              <Choice own={own} choice={choice} /> <strong>{count}</strong>
+              <b>{letterOf(index)}</b> <Choice own={own} choice={choice} /> <strong>{count}</strong>
               {choice === ofCourse?.right && " ✓ correct"}
             </span>
           ))}
@@ -89,7 +90,7 @@ function AnswerHere({ question: { text, choices }, own, answer, choose }: Answer
     return (
       <fieldset class="room-choices">
         <legend class="visually-hidden">{text}</legend>
-        {choices.map((choice) => (
+        {choices.map((choice, index) => (
           <label key={choice}>
             <input
               type="radio"
@@ -97,7 +98,7 @@ function AnswerHere({ question: { text, choices }, own, answer, choose }: Answer
               checked={choice === answer}
               onChange={() => choose(choice)}
             />
-            <Choice own={own} choice={choice} />
+            <b>{letterOf(index)}</b> <Choice own={own} choice={choice} />
           </label>
         ))}
       </fieldset>

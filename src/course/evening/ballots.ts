@@ -60,7 +60,7 @@ const isAcceptFor = ({ ballot, plan }: Tally, message: Message<string> | undefin
 const firstSent = ({ transition }: StepTaken<Paxos>): Message<string> | undefined =>
   transition.effects.find((effect) => effect.kind === "send")?.message;
 
-function responsesIn(steps: readonly StepTaken<Paxos>[]): readonly Response[] {
+export function responsesIn(steps: readonly StepTaken<Paxos>[]): readonly Response[] {
   const voters = new Set<NodeId>();
   return steps.flatMap((step, index): Response[] => {
     const { node, input, before } = step;

@@ -18,7 +18,7 @@ export {
   wardCount,
 } from "./moves.ts";
 export { GameError, openGame, requireFormat } from "./saved.ts";
-export { boardView, nodeView, type BoardView, type NodeView, type NodeStatus } from "./views.ts";
+export { boardView, nodeView, type BoardView, type NodeView } from "./views.ts";
 export { introduction, scripts } from "./scripts.ts";
 export type { Scene } from "./scenes.ts";
 export { review } from "./review.ts";

@@ -1,23 +1,11 @@
 /** The replay for a projector: one scene for each phase of the few ballots that explain the result. */
-import { compareBallots, formatBallot, isAbove, sameBallot } from "../../protocols/core/index.ts";
+import { compareBallots, formatBallot, isAbove } from "../../protocols/core/index.ts";
 import { formatCount } from "../../text/index.ts";
 import { ballotHistories, type BallotHistory, type Response, type Selection } from "./ballots.ts";
 import type { GameCluster } from "./cluster.ts";
 
-/** The acceptors that gave the same answer in a scene. */
-interface AnswerGroup {
-  readonly count: number;
-  /** What they did, worded to follow the count. */
-  readonly label: string;
-  readonly look: "granted" | "refused" | "silent";
-  /** The values that they voted for or reported. */
-  readonly values: readonly string[];
-  readonly breaksRule: boolean;
-}
-
 export interface Scene {
   readonly title: string;
-  readonly groups: readonly AnswerGroup[];
   readonly text: string;
   /** Whether this scene explains the result. Exactly one does, unless no value was chosen. */
   readonly isDecisive: boolean;
@@ -30,7 +18,14 @@ interface Phase {
 
 const maxBallots = 3;
 
-export function scenesOf(wards: GameCluster): readonly Scene[] {
+export const scenesOf = (wards: GameCluster): readonly Scene[] =>
+  replayedPhases(wards).map(({ history, request, isDecisive }) => ({
+    ...(request === "prepare" ? promiseScene(history, wards) : voteScene(history, wards)),
+    isDecisive,
+  }));
+
+/** The phase of each scene. */
+export function replayedPhases(wards: GameCluster): readonly (Phase & Pick<Scene, "isDecisive">)[] {
   const histories = ballotHistories(wards);
   const chosen = wards.chosen.map((tally) => histories.find((history) => history.tally === tally)!);
   const decisive = decisivePhase(histories, chosen, wards.majority);
@@ -46,7 +41,8 @@ export function scenesOf(wards: GameCluster): readonly Scene[] {
   return phases
     .toSorted((a, b) => start(a) - start(b))
     .map(({ history, request }) => ({
-      ...(request === "prepare" ? promiseScene(history, wards) : voteScene(history, wards)),
+      history,
+      request,
       isDecisive: history === decisive?.history && request === decisive.request,
     }));
 }
@@ -83,7 +79,7 @@ const breaksAcceptRule = ({ reply, hadHigherPromise }: Response): boolean =>
   reply.kind === "accepted" && hadHigherPromise;
 
 function promiseScene(history: BallotHistory, { names }: GameCluster): Omit<Scene, "isDecisive"> {
-  const { tally, toPrepare, selection, isLate } = history;
+  const { tally, selection, isLate } = history;
   const proposer = names[tally.ballot.node]!;
   const missing = (why: Response["missingVote"]): number =>
     selection!.quorum.filter(({ missingVote }) => missingVote === why).length;
@@ -96,7 +92,6 @@ function promiseScene(history: BallotHistory, { names }: GameCluster): Omit<Scen
   ];
   return {
     title: `${proposer} asks for promises for ballot ${formatBallot(tally.ballot)}`,
-    groups: groupAnswers(toPrepare.map(describePromise), names.length),
     text: sentences.filter(Boolean).join(" "),
   };
 }
@@ -126,36 +121,22 @@ function voteScene(history: BallotHistory, wards: GameCluster): Omit<Scene, "isD
     describeCount(`ballot ${formatBallot(tally.ballot)}`, history, wards),
   ];
   const proposal = `the ${tally.plan} at ballot ${formatBallot(tally.ballot)}`;
-  const describeVote = (response: Response): Described => {
-    if (response.reply.kind === "nack") return describeRefusal(response);
-    return breaksAcceptRule(response)
-      ? { ...granted("voted despite a higher promise", tally.plan), breaksRule: true }
-      : granted(`voted for the ${tally.plan}`, tally.plan);
-  };
   return {
     title: isLate ? `${proposer}’s request for ${proposal} arrives late` : `${proposer} proposes ${proposal}`,
-    groups: groupAnswers(toAccept.map(describeVote), wards.names.length),
     text: sentences.filter(Boolean).join(" "),
   };
 }
 
 /** A vote in the game without rules, whose players see neither ballots nor promises and so cannot be at fault. */
 function freeVoteScene(history: BallotHistory, wards: GameCluster): Omit<Scene, "isDecisive"> {
-  const { tally, toAccept } = history;
+  const { tally } = history;
   const [first] = wards.chosen;
   const earlier = first && first.plan !== tally.plan && first.askedAt < tally.askedAt ? first : null;
   const twice = [...tally.voters].filter((node) => earlier?.voters.has(node)).length;
-  const describeVote = ({ node, reply }: Response): Described => {
-    if (reply.kind === "nack") return refusal("refused");
-    return earlier?.voters.has(node)
-      ? granted("voted for both values", earlier.plan, tally.plan)
-      : granted(`voted for the ${tally.plan}`, tally.plan);
-  };
   const cause = `${formatCount(twice, "acceptor")} voted for both values, which no rule forbade.`;
   const count = describeCount("the room", history, wards);
   return {
     title: `${wards.names[tally.ballot.node]} proposes the ${tally.plan}`,
-    groups: groupAnswers(toAccept.map(describeVote), wards.names.length),
     text: twice > 0 ? `${cause} ${count}` : count,
   };
 }
@@ -165,39 +146,4 @@ function describeCount(subject: string, { tally }: BallotHistory, { chosen, majo
   if (tally.chosenAt === null) return `${votes} did not choose the ${tally.plan}.`;
   if (tally === chosen[0]) return `${votes} chose the ${tally.plan}.`;
   return `${votes} chose the ${tally.plan} ${chosen.includes(tally) ? "as well" : "again"}.`;
-}
-
-type Described = Omit<AnswerGroup, "count">;
-
-const granted = (label: string, ...values: readonly string[]): Described => ({
-  label,
-  look: "granted",
-  values,
-  breaksRule: false,
-});
-
-const refusal = (label: string): Described => ({ ...granted(label), look: "refused" });
-
-const describeRefusal = ({ hadHigherPromise }: Response): Described =>
-  refusal(hadHigherPromise ? "refused, having promised a higher ballot" : "refused");
-
-function describePromise(response: Response): Described {
-  const { reply, missingVote, hadHigherPromise } = response;
-  if (reply.kind !== "promise") return describeRefusal(response);
-  if (missingVote === "hidden") return { ...granted("promised, but hid a vote"), breaksRule: true };
-  if (hadHigherPromise) return { ...granted("promised despite a higher promise"), breaksRule: true };
-  if (missingVote === "lost") return granted("promised, but had lost a vote with the disk");
-  if (reply.accepted === null) return granted("promised, with no vote to report");
-  const { value, ballot } = reply.accepted;
-  if (sameBallot(ballot, reply.ballot)) return granted("promised only after voting in this ballot");
-  return granted(`promised, and reported the ${value} at ${formatBallot(ballot)}`, value);
-}
-
-function groupAnswers(answers: readonly Described[], acceptors: number): readonly AnswerGroup[] {
-  const groups = new Map<string, AnswerGroup>();
-  for (const answer of answers)
-    groups.set(answer.label, { ...answer, count: (groups.get(answer.label)?.count ?? 0) + 1 });
-  const count = acceptors - answers.length;
-  const silent = { ...granted("did not get the request, or did not answer"), look: "silent" as const, count };
-  return [...[...groups.values()].toSorted((a, b) => b.count - a.count), ...(count > 0 ? [silent] : [])];
 }

@@ -1,10 +1,12 @@
 /** The views of a game. Browsers receive nothing else, so this module alone decides what is hidden from whom. */
 import { formatBallot, type NodeId } from "../../protocols/core/index.ts";
 import type { Ending, Fact } from "../../figures/index.ts";
+import type { Sheet } from "../../figures/sheet/index.ts";
 import { formatList } from "../../text/index.ts";
 import type { InboxItem, Game, Phase } from "./evening.ts";
 import { beliefs, type Answer, type GameKind, type SavedGame } from "./moves.ts";
 import { scenesOf, type Scene } from "./scenes.ts";
+import { hiddenSheet, revealedSheet } from "./sheet.ts";
 
 interface Common {
   readonly kind: GameKind;
@@ -41,7 +43,7 @@ export interface AskedCall {
   readonly answers: readonly (readonly [Answer, words: string])[];
 }
 
-export interface NodeStatus {
+interface NodeStatus {
   readonly name: string;
   readonly hasPerson: boolean;
   readonly isDown: boolean;
@@ -49,14 +51,14 @@ export interface NodeStatus {
   readonly hasLostDisk: boolean;
   /** The vote on its disk. */
   readonly vote: string | null;
-  /** Every value that it has ever voted for. */
-  readonly votes: readonly string[];
 }
 
 /** What the projector and the instructor see. The projector gets no votes or guesses until the result is revealed. */
 export interface BoardView extends Common {
   /** The index of the scene that the replay shows; null while it shows the result. */
   readonly scene: number | null;
+  /** The votes as far as the viewer may see them, or as far as the replay has come. */
+  readonly sheet: Sheet;
   readonly people: number;
   readonly answered: number;
   readonly believers: number;
@@ -165,6 +167,7 @@ export function boardView(
   return {
     ...common(evening),
     scene,
+    sheet: isRevealed ? revealedSheet(evening, scene) : hiddenSheet(evening),
     people,
     answered,
     believers: guesses.length,
@@ -178,7 +181,6 @@ export function boardView(
       isCalled: evening.phase === "playing" && evening.calls[node]!.length > 0,
       hasLostDisk: wards.lostDisks.has(node),
       vote: (isRevealed && disk?.acceptor.accepted?.value) || null,
-      votes: [...new Set(tallies.filter(({ voters }) => voters.has(node)).map(({ plan }) => plan))],
     })),
     tallies: tallies.map(({ ballot, plan, voters }) => ({
       ballot: formatBallot(ballot),

@@ -8,11 +8,7 @@ import { playRace, rules } from "./simulated-room.ts";
 
 const replayOf = ({ wards }: Game): string =>
   scenesOf(wards)
-    .flatMap(({ title, groups, text, isDecisive }) => [
-      isDecisive ? `${title} (decisive)` : title,
-      ...groups.map(({ count, label }) => `  ${count} ${label}`),
-      `  ${text}`,
-    ])
+    .flatMap(({ title, text, isDecisive }) => [isDecisive ? `${title} (decisive)` : title, `  ${text}`])
     .join("\n");
 
 const decisiveText = ({ wards }: Game) => scenesOf(wards).find(({ isDecisive }) => isDecisive)?.text;
@@ -20,26 +16,16 @@ const decisiveText = ({ wards }: Game) => scenesOf(wards).find(({ isDecisive }) 
 it("scenesOf describes what the rival wanted, what it had to propose, and why", () => {
   expect(replayOf(playRace({ wards: 31, people: 30 }))).toMatchInlineSnapshot(`
     "Colaba asks for promises for ballot 1:0
-      30 promised, with no vote to report
-      1 did not get the request, or did not answer
       Colaba wanted the pumps and proposed that value, because none of the first 16 promises reported a vote. Its requests for votes are slow to arrive.
     Goregaon asks for promises for ballot 1:18
-      31 promised, with no vote to report
       Goregaon wanted the drains and proposed that value, because none of the first 16 promises reported a vote.
     Goregaon proposes the drains at ballot 1:18
-      31 voted for the drains
       With 31 votes, where a majority is 16, ballot 1:18 chose the drains.
     Colaba’s request for the pumps at ballot 1:0 arrives late
-      30 refused, having promised a higher ballot
-      1 did not get the request, or did not answer
       30 acceptors refused, as the accept rule demands. With 0 votes, where a majority is 16, ballot 1:0 did not choose the pumps.
     Colaba asks for promises for ballot 2:0 (decisive)
-      30 promised, and reported the drains at 1:18
-      1 did not get the request, or did not answer
       Colaba wanted the pumps but had to propose the drains: the highest-ballot vote in the first 16 promises was for the drains, and the value-selection rule says to adopt it.
     Colaba proposes the drains at ballot 2:0
-      30 voted for the drains
-      1 did not get the request, or did not answer
       With 30 votes, where a majority is 16, ballot 2:0 chose the drains again."
   `);
 });
@@ -62,23 +48,17 @@ it("scenesOf shows double votes in the game without rules, and blames nobody", (
   const game = new Game({ kind: "free", wards: 5, people: 0, seed: 1 });
   expect(replayOf(game)).toMatchInlineSnapshot(`
     "Colaba proposes the drains
-      5 voted for the drains
       With 5 votes, where a majority is 3, the room chose the drains.
     Grant Road proposes the pumps (decisive)
-      5 voted for both values
       5 acceptors voted for both values, which no rule forbade. With 5 votes, where a majority is 3, the room chose the pumps as well."
   `);
-  const votesOn = (viewer: "projector" | "instructor") =>
-    boardView(game, viewer).wards.map(({ votes }) => votes);
-  expect(votesOn("instructor")).toContainEqual(["drains", "pumps"]);
-  expect(votesOn("projector").flat()).toEqual([]);
 });
 
-it("scenesOf returns at most six scenes, each counting every acceptor, for random games", () => {
+it("scenesOf returns at most six scenes, whose sheets fit and count every acceptor, for random games", () => {
   const faults = (Object.keys(presses) as Press[]).filter((press) => press !== "ask" && press !== "tell");
   for (const seed of nodes(150)) {
     const random = createRandom(seed);
-    const game = new Game({ kind: gameKinds[seed % 3]!, wards: 3 + (seed % 4), people: 3, seed });
+    const game = new Game({ kind: gameKinds[seed % 3]!, wards: 3 + (seed % 11), people: 3, seed });
     for (const _ of nodes(60)) {
       const seat = random.pick(nodes(3));
       const [call] = game.calls[game.wardAt(seat)]!;
@@ -91,12 +71,18 @@ it("scenesOf returns at most six scenes, each counting every acceptor, for rando
     const scenes = scenesOf(game.wards);
     expect(scenes.length).toBeLessThanOrEqual(6);
     expect(scenes.filter(({ isDecisive }) => isDecisive)).toHaveLength(Math.min(game.wards.chosen.length, 1));
-    for (const { groups } of scenes) {
+    for (const scene of [null, ...scenes.keys()]) {
+      const { rows, columns } = boardView(game, "instructor", scene).sheet;
+      const counts = rows.map(({ name }) => Number.parseInt(name) || 1);
       expect(
-        groups.reduce((sum, { count }) => sum + count, 0),
+        counts.reduce((sum, count) => sum + count),
         `seed ${seed}`,
       ).toBe(game.setup.wards);
-      if (game.setup.kind === "free") expect(groups.filter(({ breaksRule }) => breaksRule)).toEqual([]);
+      expect(rows.length).toBeLessThanOrEqual(9);
+      if (game.setup.kind === "free")
+        expect(columns.flatMap((column) => [column, ...column.boxes]).filter(({ fault }) => fault)).toEqual(
+          [],
+        );
     }
   }
 });

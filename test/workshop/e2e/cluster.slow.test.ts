@@ -10,7 +10,7 @@ import type { BoardView, NodeView } from "../../../src/course/evening/views.ts";
 import type { GameUpdate } from "../../../src/lab/host/room.ts";
 import { joinLink } from "../../../src/lab/shared/room-links.ts";
 import { answerByProtocol } from "../../course/evening/by-the-card.ts";
-import { inTurn } from "../../support/turns.ts";
+import { flawsOn } from "../../lab/e2e/deck/slides.ts";
 import { launchBrowser, whyNoBrowser, withoutOfflineCache } from "../../support/browser.ts";
 import { needs } from "../../support/needs.ts";
 
@@ -65,10 +65,9 @@ describe("three workshop games with thirty browser pages and a server crash", ne
 
   async function checkLayout(name: string): Promise<void> {
     expect(await phone.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
-    const overflow = await projector
-      .locator("main")
-      .evaluate((main) => main.scrollHeight - main.clientHeight);
-    expect(overflow, `${step} ${name}`).toBe(0);
+    // The words of a sheet with many rows are smaller than those of a slide.
+    const flaws = (await flawsOn(projector)).filter((flaw) => !/ has 2\.\d%$/.test(flaw));
+    expect(flaws, `${step} ${name}`).toEqual([]);
     if (pictures === undefined) return;
     for (const [screen, page] of Object.entries({ phone, projector, instructor }))
       await page.screenshot({ path: join(pictures, `${step}-${name}-${screen}.png`) });
@@ -89,6 +88,9 @@ describe("three workshop games with thirty browser pages and a server crash", ne
     await press("Start the game");
     await phone.locator("[data-call]").waitFor();
     await projector.getByText("28 players · 29 acceptors · majority 15").waitFor();
+    expect(
+      (await projector.getByRole("img", { name: /^A vote sheet/ }).boundingBox())!.height,
+    ).toBeGreaterThan(280);
     await checkLayout("called");
   }
 
@@ -185,7 +187,7 @@ describe("three workshop games with thirty browser pages and a server crash", ne
     await begin();
     await playUntil(2);
     await end("Two values were chosen");
-    await projector.getByText("two colours: voted for both").waitFor();
+    expect(await projector.locator(".stamp").count()).toBe(2);
     expect(await replay()).toMatch(/voted for both values, which no rule forbade/);
   });
 
@@ -224,29 +226,5 @@ describe("three workshop games with thirty browser pages and a server crash", ne
     await laptop.getByText(/^Too late at step/).waitFor();
     if (pictures !== undefined) await laptop.screenshot({ path: join(pictures, "home.png"), fullPage: true });
     expect(errors).toEqual([]);
-  });
-
-  it.each(inTurn([1, 2, 3, 4, 5, 6, 9]))("a scene with %i rows fits on the projector", async (answers) => {
-    const update = await ask<GameUpdate<BoardView>>(
-      room,
-      room.instructorKey,
-      "GET",
-      `evenings/${step}/board`,
-    );
-    const { result } = update.view!;
-    const scene = result!.scenes.find(({ isDecisive }) => isDecisive)!;
-    const groups = Array.from({ length: answers }, (_, nth) => ({
-      ...scene.groups[0],
-      label: `promised, and reported the drains at ${nth + 1}:28`,
-      count: nth === 0 ? 37 - answers : 1,
-    }));
-    const text = `${scene.text} 2 of those promises hid a vote, which breaks the promise rule.`;
-    const view = { ...update.view, scene: 0, result: { ...result, scenes: [{ ...scene, groups, text }] } };
-    await projector.route("**/board?seen=", async (route) =>
-      route.fulfill({ response: await route.fetch(), json: { ...update, view } }),
-    );
-    await projector.reload();
-    await projector.getByText(groups.at(-1)!.label).waitFor();
-    await checkLayout(`${answers}-answers`);
   });
 });

@@ -1,38 +1,31 @@
-/** The game views for a workshop's three pages: participant, projector and instructor. */
-import { signal } from "@preact/signals";
+/** A workshop's game on a participant's page, which does without the code that draws the board. */
 import { useEffect, useState } from "preact/hooks";
-import {
-  scripts,
-  type Press,
-  type Reply,
-  type BoardView,
-  type NodeView,
-} from "../../../course/evening/index.ts";
+import { scripts, type Reply, type NodeView } from "../../../course/evening/index.ts";
 import type { GameUpdate } from "../../host/room.ts";
-import type { Direction, KeyAction } from "../deck/keys.ts";
-import { pause, requestIdempotent, requestOnce } from "../room/connection.ts";
+import { pause, requestIdempotent } from "../room/connection.ts";
 import { RefusedError } from "../server.ts";
-import { Button } from "../ui/controls.tsx";
-import { Board } from "./board.tsx";
 import { Briefing, Introduction } from "./briefing.tsx";
-import { Controls, ReplayControls, SaveButton } from "./controls.tsx";
+import { SaveButton } from "./controls.tsx";
 import { Phone } from "./phone.tsx";
 import "../style/evening.css";
 
-interface Props {
+export interface Props {
   /** The zero-based index of the step in the workshop plan. */
   readonly step: number;
   readonly roomKey: string | undefined;
 }
 
-/** The pauses between game requests, in milliseconds. */
-const delays = { afterFailure: 1_000, betweenBoards: 250 } as const;
+const retryMs = 1_000;
 
 /**
  * Long-polls a game's state while the component is mounted. Failures are retried silently, because the surrounding page
  * already reports an unreachable room.
  */
-function useGameState<View>(path: string, key: string | undefined, pauseMs = 0): GameUpdate<View> | null {
+export function useGameState<View>(
+  path: string,
+  key: string | undefined,
+  pauseMs = 0,
+): GameUpdate<View> | null {
   const [update, setUpdate] = useState<GameUpdate<View> | null>(null);
   useEffect(() => {
     const unmounted = new AbortController();
@@ -43,7 +36,7 @@ function useGameState<View>(path: string, key: string | undefined, pauseMs = 0):
         signal: unmounted.signal,
       }).catch(() => null);
       if (next !== null && next.mark !== seen) setUpdate(next);
-      await pause(next === null ? delays.afterFailure : pauseMs);
+      await pause(next === null ? retryMs : pauseMs);
       if (!unmounted.signal.aborted) void poll(next?.mark ?? seen);
     };
     void poll("");
@@ -78,7 +71,7 @@ export function WardPage({ step, roomKey: key }: Props) {
       const isFinal = error instanceof RefusedError && error.status < 500;
       setProblem(isFinal ? error.message : "Cannot reach the workshop. Retrying your answer…");
       // Replies are idempotent, so it is safe to retry.
-      if (!isFinal) return await pause(delays.afterFailure).then(async () => send(reply));
+      if (!isFinal) return await pause(retryMs).then(async () => send(reply));
     }
     setIsBusy(false);
   };
@@ -96,84 +89,5 @@ export function WardPage({ step, roomKey: key }: Props) {
       {problem !== "" && <p role="alert">{problem}</p>}
       {view?.result && <SaveButton run={view.result.run} />}
     </main>
-  );
-}
-
-export function GameOnProjector({ step, roomKey, title }: Props & { readonly title: string | null }) {
-  const update = useGameState<BoardView>(`/room/evenings/${step}/board`, roomKey, delays.betweenBoards);
-  const view = update?.view;
-  return (
-    <main class="evening">
-      <h1 class={view?.result ? "visually-hidden" : ""}>{title}</h1>
-      {update && !view && <Briefing kind={update.kind} />}
-      {view && <Board view={view} />}
-    </main>
-  );
-}
-
-const waitFor = (what: string): KeyAction => ({ words: `wait for ${what}`, act: () => undefined });
-const whileLoading = (): KeyAction => waitFor("the game");
-
-/** What the clicker does in the game on the instructor's page. Null once the game has nothing left in that direction. */
-export const gameKey = signal<(by: Direction) => KeyAction | null>(whileLoading);
-
-type GameMove = { readonly kind: Press | "begin" | "show"; readonly scene?: number | null };
-
-/** The key never ends a game in which somebody still has to answer. */
-function actionIn(view: BoardView | null, by: Direction, send: (move: GameMove) => void): KeyAction | null {
-  const action = (words: string, move: GameMove): KeyAction => ({ words, act: () => send(move) });
-  if (view === null) return by < 0 ? null : action("start the game", { kind: "begin" });
-  const { phase, wards, result, scene } = view;
-  if (result === null) {
-    if (by < 0 || (phase === "playing" && wards.some(({ isCalled }) => isCalled)))
-      return waitFor("the players");
-    return phase === "playing"
-      ? action("end the game", { kind: "ask" })
-      : action("reveal the result", { kind: "tell" });
-  }
-  const next = (scene ?? -1) + by;
-  if (next < -1 || next >= result.scenes.length) return null;
-  return action("go on with the replay", { kind: "show", scene: next < 0 ? null : next });
-}
-
-export function GamePanel({ step, roomKey: key }: Props) {
-  const path = `/room/evenings/${step}/board`;
-  const update = useGameState<BoardView>(path, key, delays.betweenBoards);
-  const [problem, setProblem] = useState("");
-  const send = (body: GameMove): void =>
-    void requestOnce<{ readonly counts: boolean }>("POST", path, { key, body }).then(
-      ({ counts }) =>
-        setProblem(
-          counts ? "" : "That had no effect: it was already done, or no acceptor is left to apply it to.",
-        ),
-      (error: unknown) => setProblem((error as Error).message),
-    );
-  useEffect(() => {
-    if (update) gameKey.value = (by) => actionIn(update.view, by, send);
-    return () => void (gameKey.value = whileLoading);
-  }, [update]);
-  if (update === null) return null;
-  const { view } = update;
-  return (
-    <section class="card evening">
-      <h2>The room is the cluster</h2>
-      {view ? (
-        <div class="halves">
-          <div>
-            <ReplayControls view={view} show={(scene) => send({ kind: "show", scene })} />
-            <Controls view={view} press={(kind) => send({ kind })} />
-          </div>
-          <Board view={view} />
-        </div>
-      ) : (
-        <div class="choice">
-          <Button class="strong" onClick={() => send({ kind: "begin" })}>
-            Start the game
-          </Button>
-          Each connected participant becomes an acceptor. Only you can see the votes until the game ends.
-        </div>
-      )}
-      {problem !== "" && <p role="alert">{problem}</p>}
-    </section>
   );
 }

@@ -2,7 +2,7 @@ import { useRef } from "preact/hooks";
 import { formatCount } from "../../../text/index.ts";
 import { beliefLabels, beliefs, plans, type Reply, type NodeView } from "../../../course/evening/index.ts";
 import { Button } from "../ui/controls.tsx";
-import { Verdict } from "./board.tsx";
+import { Verdict } from "./verdict.tsx";
 import { Rules } from "./briefing.tsx";
 
 interface PhoneProps {

@@ -15,13 +15,14 @@ interface Props {
   /** The sheet at the end of the run. It has every mark, so its legend serves for all steps. */
   readonly last: Sheet;
   readonly values: readonly string[];
+  readonly boxHeight?: number | undefined;
 }
 
 /** A vote sheet with its legend, as wide as its place allows. */
-export function FittedSheet({ sheet, last, values }: Props) {
+export function FittedSheet({ sheet, last, values, boxHeight }: Props) {
   const host = useRef<HTMLDivElement>(null);
   const width = useWidth(host);
-  const sceneOf = (shown: Sheet) => ({ ...layOutSheet(shown, width, true), sheet: shown, values });
+  const sceneOf = (shown: Sheet) => ({ ...layOutSheet(shown, width, true, boxHeight), sheet: shown, values });
   const scene = sceneOf(sheet);
   const legend = useMemo(() => legendOf(sceneOf(last), true), [last, width]);
   return (

@@ -2,7 +2,7 @@ import { render } from "preact";
 import { preserveClicks, Button } from "../ui/controls.tsx";
 import { useEffect, useState } from "preact/hooks";
 import { homeUrl } from "../address.ts";
-import { GamePanel } from "../evening/in-room.tsx";
+import { GamePanel } from "../evening/screens.tsx";
 import { HowToJoin } from "./parts.tsx";
 import { TimeLeft } from "./widgets.tsx";
 import {

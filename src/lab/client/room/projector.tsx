@@ -3,7 +3,7 @@ import { render } from "preact";
 import type { ProjectorView, QuestionSummary } from "../../host/room.ts";
 import { locationUrl, exerciseUrl } from "../address.ts";
 import { ReadOnlyCode } from "../editor/read-only-code.tsx";
-import { GameOnProjector } from "../evening/in-room.tsx";
+import { GameOnProjector } from "../evening/screens.tsx";
 import { OnScreen } from "../deck/canvas.tsx";
 import { joinScreen } from "../deck/channel.ts";
 import { keyHandler } from "../deck/keys.ts";

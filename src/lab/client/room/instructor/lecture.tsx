@@ -6,7 +6,7 @@ import { lessonNumber } from "../../../shared/paths.ts";
 import { openChannel, type Cue, type Message } from "../../deck/channel.ts";
 import { commandOf, type Command, type Direction, type KeyAction } from "../../deck/keys.ts";
 import { Notes } from "../../deck/notes.tsx";
-import { gameKey } from "../../evening/in-room.tsx";
+import { gameKey } from "../../evening/screens.tsx";
 import { useLoaded } from "../../ui/loading.tsx";
 import { boundsOf, moveOnOverlay, moveOnPlan, moveOnSlide, nameOfQuestion, type Asked } from "./conduct.ts";
 import { instructor, move } from "./moves.tsx";

@@ -9,8 +9,8 @@ steps:
     cluster: free
     notes: >-
       Read the introduction aloud, start the game, and wait until no message is waiting. A rival proposer joins in
-      by itself. Then end the game, let everybody guess the outcome, and reveal the result: the dots with two
-      colours voted for both values. If nobody did, ask what would have happened had the vote been split.
+      by itself. Then end the game, let everybody guess the outcome, and reveal the result: a row with votes
+      in two colours has voted for both values. If nobody did, ask what would have happened had the vote been split.
   - minutes: 8
     cluster: rules
     notes: >-

@@ -11,21 +11,29 @@ steps:
     notes: >-
       Tell the story: one fund, two plans, and 227 people who can only telephone.
   - title: A majority vote
-    minutes: 4
+    minutes: 3
     lesson: 01-bmc-meeting
     section: a-majority-vote
     notes: >-
       Have everybody move the slider, and count by a show of hands whose evening ends in a split vote.
       Ask what a real meeting would do next.
   - title: Voting again
-    minutes: 4
+    minutes: 3
     lesson: 01-bmc-meeting
     section: voting-again
     notes: >-
       Ask how long the second proposer should have waited. No answer is long enough, because a split vote and a lost
       result sound alike.
+  - title: What does “agree” mean?
+    minutes: 4
+    lesson: 01-bmc-meeting
+    section: what-does-agree-mean
+    question: ask-agree
+    notes: >-
+      Ask for an example of consensus from the participants' own work. The question separates safety (something bad
+      never happens) from liveness (something good eventually does).
   - title: Building a better vote
-    minutes: 27
+    minutes: 25
     lesson: 01-bmc-meeting
     section: building-a-better-vote
     notes: >-
@@ -43,13 +51,14 @@ steps:
       The room now runs the rules that it has invented, with each phone as an acceptor. One request arrives late and
       must be refused. Replay the game, and ask why the rival, who wanted the pumps, proposed the drains.
   - title: The five rules
-    minutes: 6
+    minutes: 8
     lesson: 02-single-decree
     section: the-five-rules
+    question: ask-missed-prepare
     notes: >-
-      Step through the run, and ask why Bandra does not wait for the third promise.
+      Ask which attack of the opening game each rule stops. Many expect an acceptor to need the prepare before it may vote.
   - title: The acceptor, by hand
-    minutes: 4
+    minutes: 3
     lesson: 02-single-decree
     section: the-acceptor-by-hand
     optional: true
@@ -57,7 +66,7 @@ steps:
       Everybody plays an acceptor that has already voted and is asked to vote again. Many expect a vote to be
       permanent, so stress that an acceptor compares ballots and never looks at values.
   - title: When is a value final?
-    minutes: 10
+    minutes: 11
     lesson: 02-single-decree
     section: when-is-a-value-final
     question: ask-scattered-votes
@@ -65,7 +74,7 @@ steps:
       Most people expect the value that a majority holds to win. After the run, ask what would change if both votes
       had been cast at one ballot.
   - title: Chosen before anybody knows
-    minutes: 12
+    minutes: 10
     lesson: 02-single-decree
     section: chosen-before-anybody-knows
     question: rain-story-guess

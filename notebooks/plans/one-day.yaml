@@ -34,7 +34,7 @@ steps:
       Ask for an example of consensus from the participants' own work. The question separates safety (something bad
       never happens) from liveness (something good eventually does).
   - title: Building a better vote
-    minutes: 27
+    minutes: 25
     lesson: 01-bmc-meeting
     section: building-a-better-vote
     notes: >-
@@ -60,11 +60,12 @@ steps:
     notes: >-
       Ask why a majority of those who answer would not do. Both sides of a partition would have one.
   - title: The five rules
-    minutes: 5
+    minutes: 7
     lesson: 02-single-decree
     section: the-five-rules
+    question: ask-missed-prepare
     notes: >-
-      Step through the run, and ask why Bandra does not wait for the third promise.
+      Ask which attack of the opening game each rule stops. Many expect an acceptor to need the prepare before it may vote.
   - title: The acceptor, by hand
     minutes: 4
     lesson: 02-single-decree
@@ -156,6 +157,7 @@ steps:
     minutes: 4
     lesson: 04-duels
     section: a-duel
+    question: ask-jump
     optional: true
     notes: >-
       Every node follows the rules, and yet no value is chosen. Ask what participants would change.

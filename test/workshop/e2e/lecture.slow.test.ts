@@ -4,6 +4,8 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { startWorkshop } from "../../../src/workshop/index.ts";
+import { shownOn } from "../../../src/lab/shared/deck/slide.ts";
+import { courseDeck } from "../../lab/shared/deck/course-decks.ts";
 import { needs } from "../../support/needs.ts";
 import { coursePlan } from "../course.ts";
 import { launchBrowser, whyNoBrowser, withoutOfflineCache } from "../../support/browser.ts";
@@ -127,11 +129,14 @@ describe("a lecture in a workshop", { timeout: 400_000, ...needs(whyNoBrowser) }
 
     await projector.getByText("Take your work home").waitFor();
     expect([...titles]).toEqual(steps.map(({ title }) => title));
-    expect(polls).toEqual(steps.flatMap(({ question }) => (question ? `cell:${question}` : [])));
+    const asked = steps.flatMap(({ lesson, question }) => (question ? { lesson: lesson!, question } : []));
+    const slideAsking = async ({ lesson, question }: (typeof asked)[number]) =>
+      (await courseDeck(lesson)).slides.find((slide) => shownOn(slide, "poll")?.cell === question)!.id;
+    expect(polls).toEqual(await Promise.all(asked.map(slideAsking)));
     expect([...slides]).toEqual(
-      expect.arrayContaining(["cell:title", "cell:beat-the-checker/4", "cell:rain-run", "cell:summary"]),
+      expect.arrayContaining(["cell:title", "cell:better-vote/5", "cell:unknown/2", "cell:summary"]),
     );
-    expect([...slides]).not.toContain("cell:meaning");
+    expect([...slides]).not.toContain("cell:price");
   });
 
   it("puts any lesson on the projector without a plan, and takes the keys from either window", async () => {
@@ -186,7 +191,7 @@ describe("a lecture in a workshop", { timeout: 400_000, ...needs(whyNoBrowser) }
 
     for (const page of [phone, visitor, instructor]) await page.goto(slides);
 
-    expect(await slideOf(instructor)).toBe("cell:ask-agree");
+    expect(await slideOf(instructor)).toBe("cell:meaning/2");
     for (const page of [phone, visitor]) {
       await page.getByText("only the instructor can present").waitFor();
       expect(await page.locator(".deck").count()).toBe(0);

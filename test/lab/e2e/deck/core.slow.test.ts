@@ -24,9 +24,9 @@ describeDecks("the back row", ({ open }) => {
   test.each([
     [".slide-heading { font-size: 10px !important }", /has 2.3%/],
     [".fit { font-size: 60px !important }", /overflows/],
-    [".fit li { translate: 90% }", /is outside/],
+    [".fit td { translate: 900% }", /is outside/],
   ])("would notice the style %s", async (content, flaw) => {
-    const page = await open("/lessons/02-single-decree?present#recap");
+    const page = await open("/lessons/02-single-decree?present#the-five-rules");
     await settled(page);
 
     await page.addStyleTag({ content });

@@ -1,7 +1,8 @@
-import { readdir } from "node:fs/promises";
+import { mkdir, readdir, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import axe from "axe-core";
 import type { Page } from "playwright-core";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { flawsOn, settled, slideOf } from "./slides.ts";
 import { describeDecks } from "./suite.ts";
 
@@ -111,7 +112,7 @@ describeDecks("a lecture", ({ open, workFolder }) => {
   });
 
   test("runs no cell before the first key", async () => {
-    const page = await open("/lessons/05-multi-paxos?present#cell:hidden-rows");
+    const page = await open("/lessons/05-multi-paxos?present#cell:session-table");
     await page.locator(".knobs").waitFor();
     await page.waitForLoadState("networkidle");
     expect(page.workers()).toEqual([]);
@@ -150,12 +151,34 @@ describeDecks("a lecture", ({ open, workFolder }) => {
     await shows(page, "✕ Always, unless it has voted in a newer attempt.");
   });
 
-  test("moves a menu to its next choice with the same key", async () => {
-    const page = await open("/lessons/05-multi-paxos?present#cell:hidden-rows");
+  test("shows a slide's points one at a time, and then turns its switch with the same key", async () => {
+    const page = await open("/lessons/05-multi-paxos?present#cell:session-table");
+    const [point, skipped] = [page.locator(".point"), page.getByRole("row", { name: /pay 150.*nothing/ })];
+    await press(page);
+    expect(await point.isVisible()).toBe(false);
 
     await press(page, "PageDown");
+    expect([await point.isVisible(), await skipped.count()]).toEqual([true, 1]);
+    await press(page, "PageDown");
 
-    await shows(page, /^gap$/);
+    await skipped.waitFor({ state: "detached" });
+  });
+
+  test("is the lecturer's own if the work folder has one, whose broken reference spoils only its slide", async () => {
+    const folder = join(workFolder(), "slides");
+    await mkdir(folder);
+    onTestFinished(async () => rm(folder, { recursive: true }));
+    const deck =
+      "## Mine <img src=x onerror=alert(1)>\n\n![](#cell:lost)\n\n## Next\n\n![](#cell:duel-figure)";
+    await writeFile(join(folder, "04-duels.md"), Buffer.from(`\uFEFF${deck}`, "utf16le"));
+    const page = await open("/lessons/04-duels?present");
+
+    await shows(page, 'This notebook has no cell "lost".');
+    expect(await page.locator("[onerror]").count()).toBe(0);
+    await press(page, "PageDown");
+
+    await shows(page, "Bhandup");
+    expect(await flawsOn(page)).toEqual([]);
   });
 
   test("has its notes in a second window, whose keys turn the slides too", async () => {
@@ -168,14 +191,14 @@ describeDecks("a lecture", ({ open, workFolder }) => {
     await notes.keyboard.press("ArrowDown");
 
     await notes.getByText("The answer is A.").waitFor({ state: "detached" });
-    expect(await slideOf(page)).toBe("cell:scattered-votes-run");
+    expect(await slideOf(page)).toBe("cell:when-final/3");
     expect(await notes.locator(".next-slide").evaluate((next) => getComputedStyle(next).position)).toBe(
       "sticky",
     );
   });
 
   test("prints one legible slide on each page, without the answers", async () => {
-    const page = await open("/lessons/02-single-decree?present");
+    const page = await open("/lessons/04-duels?present");
     await settled(page);
     const count = Number((await page.locator(".slide").getAttribute("aria-label"))!.split(" / ")[1]);
 

@@ -10,13 +10,14 @@ import { isGame, lessonCells } from "../../../../src/lab/shared/cells.ts";
 import { corePath } from "../../../../src/lab/shared/paths.ts";
 import { splitIntoSections } from "../../../../src/lab/shared/sections.ts";
 import { levelOf, taskOf } from "../../../../src/lab/shared/tasks.ts";
+import { gameLevelNumbered } from "../../../../src/course/levels/index.ts";
 import { solutions } from "../../../course/levels/solutions.ts";
 import { solutionFile } from "../../../judge/core/bank.ts";
 import { folderOfTest } from "../../../support/folders.ts";
 import type { EditableCell } from "../../../lessons/editable-cell.ts";
 import { folder, written } from "../../../lessons/lessons.ts";
 import { playsOf } from "../../../lessons/support/plays.ts";
-import { playOn } from "../board.ts";
+import { playOn, playRounds } from "../board.ts";
 import { fillEditor, launchBrowser } from "../../../support/browser.ts";
 import { RepairOnPage, wholeGame } from "../opening.ts";
 import { LessonOnPage } from "./lab-page.ts";
@@ -43,7 +44,10 @@ async function doTask(lesson: LessonOnPage, cell: LessonCell): Promise<void> {
     for (const name of winningAnswers(cell)) await element.getByRole("button", { name, exact: true }).click();
     await element.getByText("Goal met.").waitFor();
   } else if (levelOf(cell) === 0) await element.getByText("You have invented Paxos.").waitFor();
-  else await playOn(element.locator(".board"), solutions[levelOf(cell)!]!);
+  else {
+    const [board, game] = [element.locator(".board"), gameLevelNumbered(levelOf(cell)!)];
+    await (game ? playRounds(board, await game.load()) : playOn(board, solutions[levelOf(cell)!]!));
+  }
 }
 
 async function workThrough(page: Page, slug: string): Promise<void> {

@@ -115,7 +115,7 @@ describeInBrowser("a learner in the real course", { timeout: 180_000 }, () => {
     await writeFile(join(work, "levels.json"), JSON.stringify({ version: 1, levels }));
     await page.reload();
     await page.getByRole("alert").getByText("an invalid entry for level 4").waitFor();
-    await page.getByText("1 of 14 levels won").waitFor();
+    await page.getByText("1 of 16 levels won").waitFor();
   });
 
   test("is offered the core, with the other lessons folded, and “Next” follows it", async () => {

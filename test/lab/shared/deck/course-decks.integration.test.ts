@@ -2,6 +2,8 @@ import { describe, expect, test } from "vitest";
 import { slugger, titlesIn } from "../../../../src/kernel/ipynb/browser.ts";
 import { deckOf } from "../../../../src/lab/shared/deck/deck.ts";
 import { findSlide, isPicture, shownOn } from "../../../../src/lab/shared/deck/slide.ts";
+import { taskOf } from "../../../../src/lab/shared/tasks.ts";
+import { coursePlan, planNames } from "../../../workshop/course.ts";
 import { courseDeck, writtenSlugs } from "./course-decks.ts";
 
 describe.each(writtenSlugs)("the written deck of %s", async (slug) => {
@@ -64,5 +66,45 @@ describe.each(writtenSlugs)("the written deck of %s", async (slug) => {
     );
     const ids = deckOf(cells).map(({ id }) => id);
     expect([...headings, ...ids].filter((anchor) => findSlide(slides, anchor) === -1)).toEqual([]);
+  });
+});
+
+describe.each(planNames)("the plan %s", async (name) => {
+  const { steps } = await coursePlan(name);
+  /** What the slides of each step show, if its lesson has a written deck. */
+  const shown = await Promise.all(
+    steps.map(async ({ lesson = "", section = "" }) => {
+      if (!writtenSlugs.includes(lesson) || section === "") return null;
+      const { cells, slides } = await courseDeck(lesson);
+      const own = slides.filter(({ headings }) => headings.includes(section));
+      const parts = own.flatMap(({ content }) => (content.kind === "written" ? content.parts : []));
+      const isAsked = (id: string) =>
+        cells.some((cell) => cell.id === id && (taskOf(cell) ?? (cell.kind === "code" && cell.isExercise)));
+      return { own, parts, asked: parts.filter((part) => "cell" in part && isAsked(part.cell)).length };
+    }),
+  );
+
+  test("has written slides for each section, and names the poll that is among them", () => {
+    for (const [index, { title, question }] of steps.entries()) {
+      if (shown[index] === null) continue;
+      const { own, parts } = shown[index]!;
+      expect(
+        own.map(({ content }) => content.kind),
+        title,
+      ).toContain("written");
+      expect(parts.find((part) => part.kind === "poll")?.cell, title).toBe(question);
+    }
+  });
+
+  test("asks or sets something at least every fifteen minutes", () => {
+    // A step's questions are taken to be spread evenly over it. A break, a game or an exercise has no stretch of listening.
+    let [listened, longest] = [0, 0];
+    for (const [index, { minutes, lesson, question }] of steps.entries()) {
+      const count = lesson === undefined ? Infinity : (shown[index]?.asked ?? Number(question !== undefined));
+      const stretch = minutes / (count + 1);
+      longest = Math.max(longest, listened + stretch);
+      listened = count === 0 ? listened + stretch : stretch;
+    }
+    expect(longest).toBeLessThanOrEqual(15);
   });
 });

@@ -25,7 +25,7 @@ steps:
       Ask how long the second proposer should have waited. No answer is long enough, because a split vote and a lost
       result sound alike.
   - title: What does “agree” mean?
-    minutes: 4
+    minutes: 5
     lesson: 01-bmc-meeting
     section: what-does-agree-mean
     question: ask-agree
@@ -51,7 +51,7 @@ steps:
       The room now runs the rules that it has invented, with each phone as an acceptor. One request arrives late and
       must be refused. Replay the game, and ask why the rival, who wanted the pumps, proposed the drains.
   - title: The five rules
-    minutes: 8
+    minutes: 7
     lesson: 02-single-decree
     section: the-five-rules
     question: ask-missed-prepare
@@ -66,7 +66,7 @@ steps:
       Everybody plays an acceptor that has already voted and is asked to vote again. Many expect a vote to be
       permanent, so stress that an acceptor compares ballots and never looks at values.
   - title: When is a value final?
-    minutes: 11
+    minutes: 9
     lesson: 02-single-decree
     section: when-is-a-value-final
     question: ask-scattered-votes
@@ -74,7 +74,7 @@ steps:
       Most people expect the value that a majority holds to win. After the run, ask what would change if both votes
       had been cast at one ballot.
   - title: Chosen before anybody knows
-    minutes: 10
+    minutes: 12
     lesson: 02-single-decree
     section: chosen-before-anybody-knows
     question: rain-story-guess

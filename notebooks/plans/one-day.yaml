@@ -154,7 +154,7 @@ steps:
       This exercise builds on this morning's acceptor. Anyone who did not finish that one can start from its
       solution.
   - title: A duel
-    minutes: 4
+    minutes: 6
     lesson: 04-duels
     section: a-duel
     question: ask-jump
@@ -185,7 +185,7 @@ steps:
     notes: >-
       Before you open the section, ask which half of Paxos could be done before a payment arrives.
   - title: Taking over
-    minutes: 22
+    minutes: 20
     lesson: 05-multi-paxos
     section: taking-over
     question: ask-skip-slot

@@ -1,3 +1,4 @@
+import type * as Core from "paxoslab/core";
 import { expect, test } from "vitest";
 import { decides } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
@@ -66,7 +67,7 @@ test("the sheets of the cloudburst show two chosen ballots, three reports, and t
 
 test("an acceptor that has missed a prepare votes at its ballot, and raises its promise", async () => {
   const { state, effects } = await read(async ({ Paxos }, { load }) => {
-    const protocol = (await load<typeof import("paxoslab/core")>("paxoslab/core")).protocolOf(Paxos, 3);
+    const protocol = (await load<typeof Core>("paxoslab/core")).protocolOf(Paxos, 3);
     const context = { self: 1, now: 0 };
     const prepare = { kind: "prepare", ballot: { round: 1, node: 0 } } as const;
     const accept = { kind: "accept", ballot: { round: 1, node: 2 }, value: "pumps" } as const;

@@ -158,7 +158,7 @@ test("the promises leave a gap in slot 3, which the takeover fills with a no-op"
     afterPromises.text,
     gapSheet.text,
   ]);
-  expect(concluded!.match(/(?<=^Slots? [2-5][^:]*: )[a-z ]+(?: \(.*?\))?(?=\. \d)/gm)).toEqual([
+  expect(concluded.match(/(?<=^Slots? [2-5][^:]*: )[a-z ]+(?: \(.*?\))?(?=\. \d)/gm)).toEqual([
     "chosen (must propose pay 80)",
     "gap (fill it with a no-op)",
     "may have won (must propose pay 150)",

@@ -39,7 +39,7 @@ describe.each(planNames)("the workshop plan %s", (name) => {
   it("gives each step at least its estimated time", () => {
     for (const [nth, step] of plan.steps.entries()) {
       const needed = minutesNeeded(step, course, plan.steps[nth + 1]) + (nth === 0 ? minutesToJoin : 0);
-      expect(step.minutes, step.title).toBeGreaterThanOrEqual(Math.floor(needed));
+      expect.soft(step.minutes, step.title).toBeGreaterThanOrEqual(Math.floor(needed));
     }
   });
 

@@ -67,14 +67,18 @@ describe.each(inTurn(["28cd3314", "509acf58", "4cf650b4"]))(
         .toMatchObject(Object.fromEntries(wins.map((best, index) => [index + 1, { best }])));
     });
 
-    it.each([1, 2, 3, 5, 6, 7, 8, 9, 10, 11, 12, 13])(
-      "replays the moves that won level %i",
-      async (number) => {
-        await open(`/#level-${number}`);
-        const ending = page.getByRole("region", { name: `Level ${number}:` }).getByText("You broke it");
-        expect(await ending.textContent()).toContain(`in ${wins[number - 1]} moves`);
-      },
-    );
+    it.each([1, 2, 3, 5, 6, 7, 8, 9, 10, 11, 12])("replays the moves that won level %i", async (number) => {
+      await open(`/#level-${number}`);
+      const ending = page.getByRole("region", { name: `Level ${number}:` }).getByText("You broke it");
+      expect(await ending.textContent()).toContain(`in ${wins[number - 1]} moves`);
+    });
+
+    it("shows the win of level 13 on the sheet that has replaced its stage", async () => {
+      await open("/#level-13");
+      const level = page.getByRole("region", { name: "Level 13:" });
+      await level.getByText("The replicas disagree.").waitFor();
+      expect(await level.locator(".heading").textContent()).toContain("Four replicas, quorums of two");
+    });
 
     it("continues the unfinished game of level 4 after its second move", async () => {
       await open("/#level-4");
@@ -85,7 +89,7 @@ describe.each(inTurn(["28cd3314", "509acf58", "4cf650b4"]))(
 
     if (release !== "28cd3314")
       it("has won the opening game, and keeps the rules typed there and in a level", async () => {
-        await open("/");
+        await open("/#level-0");
         const game = new RepairOnPage(page);
         await game.see("You beat the checker.");
         await game.press("More than half.");
@@ -97,7 +101,7 @@ describe.each(inTurn(["28cd3314", "509acf58", "4cf650b4"]))(
 
     if (!["28cd3314", "509acf58"].includes(release))
       it("still shows a typed rule that a card has replaced", async () => {
-        await open("/");
+        await open("/#level-0");
         const earlier = new RepairOnPage(page).board.getByText("Your earlier rule:");
         expect(await earlier.textContent()).toBe("Your earlier rule: voters.length > 1");
       });

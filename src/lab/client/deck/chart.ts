@@ -13,7 +13,7 @@ export function chartForSlide(
   hasTitle = true,
 ): Chart {
   const layout = hasTitle ? given : { ...given, title: { text: "" }, margin: { ...given.margin, t: 26 } };
-  const { title, xaxis } = layout as Partial<Layout>;
+  const { title, xaxis } = layout;
   const unwrapped: Partial<Layout> = {
     ...layout,
     ...(title?.text && {

@@ -71,7 +71,7 @@ function LevelLink({ level, isCurrent }: { readonly level: Game; readonly isCurr
   const facts = [
     best === null
       ? lesson && `lesson ${lessonNumber(lesson)}`
-      : `✓ won${par ? ` in ${formatCount(best, "move")}` : ""}`,
+      : `✓ won${number === openingLevel ? "" : ` in ${formatCount(best, "move")}`}`,
     par && (best === null ? formatCount(par, "move") : best > par && `aim for ${par}`),
   ];
   return (

@@ -16,7 +16,7 @@ describe.each(writtenSlugs)("the written deck of %s", async (slug) => {
     const stale = anchors.flatMap(({ cell, digest, slides: own }) =>
       digest === digests.get(cell)
         ? []
-        : { reread: own.map(({ headline }) => headline), then: `<!-- ${cell} ${digests.get(cell)} -->` },
+        : { reread: own.map(({ headline }) => headline), anchor: `<!-- ${cell} ${digests.get(cell)} -->` },
     );
     expect(
       stale,

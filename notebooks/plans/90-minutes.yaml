@@ -33,7 +33,7 @@ steps:
       Ask for an example of consensus from the participants' own work. The question separates safety (something bad
       never happens) from liveness (something good eventually does).
   - title: Building a better vote
-    minutes: 25
+    minutes: 24
     lesson: 01-bmc-meeting
     section: building-a-better-vote
     notes: >-
@@ -66,7 +66,7 @@ steps:
       Everybody plays an acceptor that has already voted and is asked to vote again. Many expect a vote to be
       permanent, so stress that an acceptor compares ballots and never looks at values.
   - title: When is a value final?
-    minutes: 9
+    minutes: 10
     lesson: 02-single-decree
     section: when-is-a-value-final
     question: ask-scattered-votes

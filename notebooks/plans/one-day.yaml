@@ -12,14 +12,14 @@ steps:
     notes: >-
       Tell the story: one fund, two plans, and 227 people who can only telephone.
   - title: A majority vote
-    minutes: 4
+    minutes: 3
     lesson: 01-bmc-meeting
     section: a-majority-vote
     notes: >-
       Have everybody move the slider, and count by a show of hands whose evening ends in a split vote.
       Ask what a real meeting would do next.
   - title: Voting again
-    minutes: 4
+    minutes: 3
     lesson: 01-bmc-meeting
     section: voting-again
     notes: >-
@@ -34,7 +34,7 @@ steps:
       Ask for an example of consensus from the participants' own work. The question separates safety (something bad
       never happens) from liveness (something good eventually does).
   - title: Building a better vote
-    minutes: 25
+    minutes: 24
     lesson: 01-bmc-meeting
     section: building-a-better-vote
     notes: >-
@@ -105,9 +105,12 @@ steps:
     notes: >-
       The cloudburst is replayed with each participant's own rule. Ask whose rule gets two values chosen, and why.
   - title: The proof in four steps
-    minutes: 12
+    minutes: 15
     lesson: 02-single-decree
     section: the-proof-in-four-steps
+    question:
+      ask: Without line H, an acceptor may vote below its promise. Which step of the proof is the first to fail?
+      choices: [Step 1, Step 2, Step 3, Step 4]
     optional: true
     notes: >-
       Read each step aloud, and ask which attack of the opening game it rules out.
@@ -117,7 +120,7 @@ steps:
     section: strike-out-a-line
     optional: true
     notes: >-
-      Let the room call out a letter and predict which step of the proof fails. Then press that letter.
+      Shift+H strikes out the line of the poll, and step 2 fails. Then let the room call out another letter.
   - title: Lunch
     minutes: 60
   - title: A node that comes back

@@ -65,9 +65,7 @@ test("Dadar's promises are those of the game, and Bandra still takes itself for 
 });
 
 test("just before the election, slots 2 and 4 are chosen, and only Bandra knows it of slot 2", async () => {
-  const text = await read(
-    ({ voteSheet, payday, views }) => voteSheet(payday.trace, views["what you could not see"]).text,
-  );
+  const text = await read(({ beforeElection }) => beforeElection.text);
   expect(text).toMatch(/^Slot 2: chosen \(pay 80\).*\. Bandra applied pay 80\.$/m);
   expect(text).toMatch(
     /^Slot 4: chosen \(pay 150\).* Bandra, Kurla and Andheri: voted for pay 150; [^.]*\.$/m,

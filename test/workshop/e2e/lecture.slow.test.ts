@@ -129,7 +129,7 @@ describe("a lecture in a workshop", { timeout: 400_000, ...needs(whyNoBrowser) }
 
     await projector.getByText("Take your work home").waitFor();
     expect([...titles]).toEqual(steps.map(({ title }) => title));
-    const asked = steps.flatMap(({ lesson, question }) => (question ? { lesson: lesson!, question } : []));
+    const asked = steps.flatMap(({ place, question }) => (question ? { lesson: place!.slug, question } : []));
     const slideAsking = async ({ lesson, question }: (typeof asked)[number]) =>
       (await courseDeck(lesson)).slides.find((slide) => shownOn(slide, "poll")?.cell === question)!.id;
     expect(polls).toEqual(await Promise.all(asked.map(slideAsking)));

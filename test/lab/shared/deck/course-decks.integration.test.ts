@@ -73,10 +73,10 @@ describe.each(planNames)("the plan %s", async (name) => {
   const { steps } = await coursePlan(name);
   /** What the slides of each step show, if its lesson has a written deck. */
   const shown = await Promise.all(
-    steps.map(async ({ lesson = "", section = "" }) => {
-      if (!writtenSlugs.includes(lesson) || section === "") return null;
-      const { cells, slides } = await courseDeck(lesson);
-      const own = slides.filter(({ headings }) => headings.includes(section));
+    steps.map(async ({ place }) => {
+      if (place?.kind !== "lesson" || !writtenSlugs.includes(place.slug) || place.section === "") return null;
+      const { cells, slides } = await courseDeck(place.slug);
+      const own = slides.filter(({ headings }) => headings.includes(place.section));
       const parts = own.flatMap(({ content }) => (content.kind === "written" ? content.parts : []));
       const isAsked = (id: string) =>
         cells.some((cell) => cell.id === id && (taskOf(cell) ?? (cell.kind === "code" && cell.isExercise)));
@@ -85,6 +85,7 @@ describe.each(planNames)("the plan %s", async (name) => {
   );
 
   test("has written slides for each section, and names the poll that is among them", () => {
+    expect(shown.some((step) => step !== null)).toBe(true);
     for (const [index, { title, question }] of steps.entries()) {
       if (shown[index] === null) continue;
       const { own, parts } = shown[index]!;
@@ -92,18 +93,20 @@ describe.each(planNames)("the plan %s", async (name) => {
         own.map(({ content }) => content.kind),
         title,
       ).toContain("written");
-      expect(parts.find((part) => part.kind === "poll")?.cell, title).toBe(question);
+      expect(parts.find((part) => part.kind === "poll")?.cell ?? null, title).toBe(question);
     }
   });
 
   test("asks or sets something at least every fifteen minutes", () => {
     // A step's questions are taken to be spread evenly over it. A break, a game or an exercise has no stretch of listening.
     let [listened, longest] = [0, 0];
-    for (const [index, { minutes, lesson, question }] of steps.entries()) {
-      const count = lesson === undefined ? Infinity : (shown[index]?.asked ?? Number(question !== undefined));
+    for (const [index, { minutes, place, question, own }] of steps.entries()) {
+      const isLecture = place?.kind === "lesson" && !place.section.startsWith("exercise");
+      const count = isLecture ? (shown[index]?.asked ?? Number(question !== null)) : Infinity;
       const stretch = minutes / (count + 1);
       longest = Math.max(longest, listened + stretch);
-      listened = count === 0 ? listened + stretch : stretch;
+      // A plan's own question comes after the step's slides.
+      listened = own === null ? stretch + (count === 0 ? listened : 0) : 0;
     }
     expect(longest).toBeLessThanOrEqual(15);
   });

@@ -9,7 +9,7 @@ import { decides, inAll } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
 import { knobAt } from "./support/settings.ts";
 
-const { read, rerun, textOf, correctChoice } = await runLesson(
+const { read, rerun, textOf, choicesOf, correctChoice } = await runLesson(
   "04-duels",
   inAll(["refused-you", "refused-again-you"], decides("Bandra")),
 );
@@ -126,10 +126,9 @@ test("at both ends of the slider, the title gives the shortest timeout that work
 });
 
 test("of the ballots that Bandra might try after a nack, only one is its own and above the promise", () => {
-  const choices = [...textOf("ask-jump").matchAll(/^- (\d):(\d)$/gm)].map(([, round, node]) => ({
-    round: Number(round),
-    node: Number(node),
-  }));
+  const choices = choicesOf("ask-jump")
+    .map((choice) => choice.split(":").map(Number))
+    .map(([round, node]) => ({ round: round!, node: node! }));
   const usable = choices.filter((ballot) => ballot.node === 0 && isAbove(ballot, { round: 7, node: 1 }));
   expect(usable.map(formatBallot)).toEqual([correctChoice("ask-jump")]);
 });

@@ -14,6 +14,23 @@ const { read, rerun, textOf, correctChoice } = await runLesson("09-byzantine", {
   "denies-run": ({ isSafe }) => !isSafe,
 });
 
+test("without faults, the client has its answer after five message delays", async () => {
+  const arrivals = await read(({ quietRun }) =>
+    quietRun.trace.events.flatMap((event) =>
+      event.kind === "deliver" && event.from !== event.node
+        ? `${event.message.kind} at ${event.at / 1000}`
+        : [],
+    ),
+  );
+  expect([...new Set(arrivals)]).toEqual([
+    "request at 10",
+    "pre-prepare at 20",
+    "prepare at 30",
+    "commit at 40",
+    "reply at 50",
+  ]);
+});
+
 test("one liar defeats the majorities of five nodes, and it takes four nodes to tolerate it", () => {
   expect(twoBlocks({ validators: 5, liars: 1 })).not.toBeNull();
   expect(correctChoice("ask-five-nodes")).toBe("No, because two quorums may have only the liar in common.");

@@ -58,6 +58,7 @@ interface Lesson<Variables> {
   ): Promise<readonly { readonly result: T; readonly shown: string }[]>;
   /** The prose of a Markdown cell, without its links. For a question, this is the question and the explanation of its answer. */
   textOf(cellId: string): string;
+  choicesOf(cellId: string): readonly string[];
   /** The choice that a question marks as correct. */
   correctChoice(cellId: string): string;
 }
@@ -126,6 +127,7 @@ export async function runLesson<Slug extends keyof LessonVariables>(
       // "[lesson 05](…)" must not count as a mention of the number 5.
       return text.replaceAll(/\[[^\]]*\]\([^)]*\)/g, "[…]");
     },
+    choicesOf: (id) => questionOf(cellOf(id))!.choices,
     correctChoice(id) {
       const question = questionOf(cellOf(id));
       if (question === null) throw new Error(`The cell "${id}" of ${slug} is not a question.`);

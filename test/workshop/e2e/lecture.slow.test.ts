@@ -4,10 +4,11 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { startWorkshop } from "../../../src/workshop/index.ts";
+import { questionsIn } from "../../../src/workshop/plan.ts";
 import { shownOn } from "../../../src/lab/shared/deck/slide.ts";
 import { courseDeck } from "../../lab/shared/deck/course-decks.ts";
 import { needs } from "../../support/needs.ts";
-import { coursePlan } from "../course.ts";
+import { coursePlan, lessonsOfCourse } from "../course.ts";
 import { launchBrowser, whyNoBrowser, withoutOfflineCache } from "../../support/browser.ts";
 import { flawsOn, settled, slideOf } from "../../lab/e2e/deck/slides.ts";
 
@@ -80,6 +81,8 @@ const isInWindow = async (phone: Page, name: string): Promise<boolean> => {
 describe("a lecture in a workshop", { timeout: 400_000, ...needs(whyNoBrowser) }, () => {
   it("goes through the ninety-minute plan with PageDown alone", async () => {
     const { steps } = await coursePlan("90-minutes");
+    const asked = steps.flatMap(({ place, question }) => (question ? { lesson: place!.slug, question } : []));
+    const questions = questionsIn(await lessonsOfCourse());
     const { instructor, projector, phones, deck } = await openRoom("90-minutes");
     const [titles, polls, slides] = [new Set<string>(), [] as string[], new Set<string>()];
     /** What the key will do, which is nothing once the workshop is over. */
@@ -92,8 +95,14 @@ describe("a lecture in a workshop", { timeout: 400_000, ...needs(whyNoBrowser) }
     };
     await instructor.getByText("PageDown will go to “The meeting”.").waitFor();
     const vote = async (): Promise<void> => {
+      const { lesson, question } = asked[polls.length]!;
+      const { right, choices } = questions.get(`${lesson}#${question}`)!;
       for (const [index, phone] of phones.entries())
-        await phone.locator(".room-bar").getByRole("radio").nth(index).check();
+        await phone
+          .locator(".room-bar")
+          .getByRole("radio")
+          .nth((right + index) % choices.length)
+          .check();
       await projector.getByText("2 of 2 have answered.").waitFor();
       expect(await flawsOn(projector)).toEqual([]);
       polls.push(await slideOf(await deck()));
@@ -129,7 +138,6 @@ describe("a lecture in a workshop", { timeout: 400_000, ...needs(whyNoBrowser) }
 
     await projector.getByText("Take your work home").waitFor();
     expect([...titles]).toEqual(steps.map(({ title }) => title));
-    const asked = steps.flatMap(({ place, question }) => (question ? { lesson: place!.slug, question } : []));
     const slideAsking = async ({ lesson, question }: (typeof asked)[number]) =>
       (await courseDeck(lesson)).slides.find((slide) => shownOn(slide, "poll")?.cell === question)!.id;
     expect(polls).toEqual(await Promise.all(asked.map(slideAsking)));

@@ -1,9 +1,8 @@
 /** The slides of a recorded run: one to step through, a game, or the attacks on a listing. */
 import { useMemo, useState } from "preact/hooks";
-import { votesAt, type Playback, type Strike } from "../../../figures/index.ts";
+import type { Playback, Strike } from "../../../figures/index.ts";
 import { itemsAt, opensOnDiagram, rowsAt } from "../../../figures/stage/index.ts";
 import { letterOf } from "../../shared/deck/slide.ts";
-import { FittedSheet } from "../player/fitted-sheet.tsx";
 import { Handler } from "../player/listing.tsx";
 import { Narration } from "../player/narration.tsx";
 import { Coloured } from "../player/panels.tsx";
@@ -127,6 +126,10 @@ function Game({ playback: whole, clicker }: Props) {
   };
   useStatus(clicker, question === undefined ? "" : howToChoose);
   const step = run.moves.length;
+  // The whole run is legible on a projector only as a sheet, so any other game keeps the picture of its last question.
+  const isKept = question === undefined && whole.votes === undefined;
+  const pictured = useRun(whole, isKept ? given.slice(0, -1) : given);
+  const isDiagram = opensOnDiagram(pictured.playback, pictured.moves);
   return (
     <section class={question === undefined ? "run game over" : "run game"} aria-label={whole.title}>
       <p class="stake">
@@ -135,9 +138,9 @@ function Game({ playback: whole, clicker }: Props) {
           : (whole.goal ?? whole.title)}
       </p>
       <Picture
-        {...run}
-        step={step}
-        stageFrom={question === undefined || opensOnDiagram(run.playback, run.moves) ? null : step}
+        {...pictured}
+        step={pictured.moves.length}
+        stageFrom={isDiagram ? null : pictured.moves.length}
       />
       <Fit max={15} class="words">
         {question === undefined ? (
@@ -192,7 +195,10 @@ function Attacks({ playback, strikes, clicker }: Props & { readonly strikes: rea
   );
 }
 
-/** There is room for one method, which is that of the struck line. */
+/** The most characters of code that are legible beside a sheet. */
+const maxCode = 450;
+
+/** There is room for one method at most, which is that of the struck line. */
 function Attack({ attack: playback, method, clicker }: Strike & Pick<Props, "clicker">) {
   const run = useRun(playback);
   const listing = playback.listing!;
@@ -200,20 +206,16 @@ function Attack({ attack: playback, method, clicker }: Strike & Pick<Props, "cli
   const { length } = run.moves;
   const [step] = useBeats(clicker, length, { first: Math.min(turn, length) });
   useStatus(clicker, `Shift + letter strikes a line · step ${step} of ${length}`);
-  const votes = votesAt(playback, run.moves, step);
+  const lines = listing.methods.find(({ name }) => name === method)?.lines ?? [];
+  const hasRoom = lines.map(({ text }) => text).join("").length <= maxCode;
   const handled = listing.steps[step - 1] ?? { ran: [] };
   return (
     <div class="halves">
-      {/* The sheets of a log have to shrink to fit, which `Picture` does. */}
-      {votes && !votes.sheet.slots ? (
-        <FittedSheet {...votes} />
-      ) : (
-        <Picture {...run} step={step} stageFrom={null} />
-      )}
+      <Picture {...run} step={step} stageFrom={null} />
       <Fit max={15}>
         <Told {...run} step={step} />
         {step === length && <p class="ending harmful">{playback.title}</p>}
-        {step < length && (
+        {step < length && hasRoom && (
           <Handler listing={listing} {...handled} ran={handled.ran.filter(([name]) => name === method)} />
         )}
       </Fit>

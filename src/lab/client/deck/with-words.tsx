@@ -41,7 +41,7 @@ export function DiagramWithWords({ data, words }: Props) {
   }, [data]);
   return (
     <div class="parts" ref={parts}>
-      <div class="picture" ref={picture} role="img" aria-label={mimeText(data["text/plain"])} />
+      <div class="picture" ref={picture} />
       <div class="said" ref={said}>
         {words}
       </div>

@@ -177,7 +177,7 @@ describeDecks("a lecture", ({ open, workFolder }) => {
     expect(await page.locator("[onerror]").count()).toBe(0);
     await press(page, "PageDown");
 
-    await shows(page, "Bhandup");
+    await shows(page, /^Bhandup$/);
     expect(await flawsOn(page)).toEqual([]);
   });
 
@@ -208,7 +208,7 @@ describeDecks("a lecture", ({ open, workFolder }) => {
 
     expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(count);
     expect(new Set(pdf.match(/(?<=\/MediaBox \[0 0 )\d+/g))).toEqual(new Set(["585"]));
-    await page.locator(".pages .js-plotly-plot").waitFor();
+    await page.locator(".pages .js-plotly-plot").nth(1).waitFor();
     expect(await flawsOn(page, ".pages > .slide")).toEqual([]);
     expect(await page.locator('.pages [data-right="true"], .pages .game.over').count()).toBe(0);
   });

@@ -33,7 +33,7 @@ test("each ring of the proof is on a box that shows its step", async () => {
   );
   expect(whole).toMatch(/^b′ proposes.*Dadar: closed \(2\. too late\)/m);
   expect(whole).toMatch(/^c proposes.*Colaba: promised and reported b′/m);
-  expect(whole).toContain("Dadar: promised and reported b, unheard (1. promises c)");
+  expect(whole).toContain("Dadar: promised and reported b (1. promises c)");
   expect(told).toMatch(
     /Dadar: voted for drains \(3\. b or higher\).*Colaba: voted for drains \(4\. highest\).*must propose drains/s,
   );

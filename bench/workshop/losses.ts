@@ -10,8 +10,7 @@ export async function losses(
 ): Promise<readonly string[]> {
   const csv = await ask<string>(room, room.instructorKey, "GET", "instructor/results.csv");
   const { data } = Papa.parse<Record<string, string>>(csv.replace(/^\uFEFF/, ""), { header: true });
-  const summaries = data.filter((row) => row["question"] === "");
-  const answers = new Map(summaries.map((row) => [row["participant"], Number(row["questions answered"])]));
+  const answers = new Map(data.map((row) => [row["participant"], Number(row["questions answered"])]));
   const found = await Promise.all(
     [...confirmed].map(async ([participant, { reports, work }]) => {
       const { name } = participant;

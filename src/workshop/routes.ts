@@ -274,7 +274,9 @@ function courseAnswerRows({ name, answers }: Participant, questions: CourseQuest
     const answer = currentChoice(given, known?.formerChoices);
     const index = known?.choices.indexOf(answer) ?? -1;
     const correct = index === -1 ? "" : index === known?.right ? "yes" : "no";
-    return [{ participant: name, question: known?.text ?? id, answer, lesson, correct }];
+    // A script may take the count from a participant's last row.
+    const row = { participant: name, "questions answered": answers.size };
+    return [{ ...row, question: known?.text ?? id, answer, lesson, correct }];
   });
 }
 

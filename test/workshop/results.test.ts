@@ -1,10 +1,14 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import Papa from "papaparse";
 import { expect, test } from "vitest";
+import { findPersonalData } from "../../src/grader/commands/grade/personal-data.ts";
 import type { ParticipantAction, CustomQuestion } from "../../src/lab/host/room.ts";
 import type { CourseQuestions } from "../../src/workshop/plan.ts";
 import { resultsCsv } from "../../src/workshop/routes.ts";
 import { applyEvent } from "../../src/workshop/room/apply-event.ts";
 import { emptyRoom, type RoomEvent } from "../../src/workshop/room/state.ts";
+import { folderOfTest } from "../support/folders.ts";
 
 const at = 0;
 const joins = (participant: number, name: string): RoomEvent => ({ kind: "joined", at, participant, name });
@@ -88,8 +92,17 @@ test("the results CSV has each answer to a question of the course, and says whet
     votes(2, "gone", "=1+1"),
   );
   expect(csv.trimEnd().split("\n").slice(3)).toEqual([
-    "Asha,,,,,,How many?,three,01,yes",
-    "Ben,,,,,,How many?,two,01,no",
-    "Ben,,,,,,gone,'=1+1,01,",
+    "Asha,,,,,1,How many?,three,01,yes",
+    "Ben,,,,,2,How many?,two,01,no",
+    "Ben,,,,,2,gone,'=1+1,01,",
   ]);
+});
+
+test("forget finds saved results, with or without the columns for the course's questions", async () => {
+  const folder = folderOfTest();
+  const csv = csvAfter(joins(1, "Asha"));
+  writeFileSync(join(folder, "new.csv"), csv);
+  writeFileSync(join(folder, "old.csv"), csv.replace(",lesson,correct", ""));
+  const found = await findPersonalData(folder);
+  expect(found.map(({ description }) => description)).toEqual(Array(2).fill("the results of a workshop"));
 });

@@ -13,7 +13,7 @@ import { globIn } from "../../../support/glob.ts";
 const catalogue = new Catalogue(join(root, "notebooks"));
 
 export const writtenSlugs = globIn(root, "notebooks/slides/*.md").map((file) => basename(file, ".md"));
-export const fileOf = (slug: string) => join(root, "notebooks/slides", `${slug}.md`);
+const fileOf = (slug: string) => join(root, "notebooks/slides", `${slug}.md`);
 
 const cellsOf = async (slug: string) =>
   presentedCells(lessonCells((await catalogue.read(slug)).notebook), await catalogue.storedOutputs(slug));

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { runLesson } from "./support/run-lesson.ts";
 import { editedTo, knobAt } from "./support/settings.ts";
-import { bmcSplit } from "paxoslab/scenarios";
 
 const { read, rerun, textOf, correctChoice } = await runLesson("01-bmc-meeting");
 
@@ -75,15 +74,16 @@ test("with the rules, Dadar's representative proposes the drains, on which every
   expect(textOf("repaired")).toMention("Dadar", decided[0]![1]);
 });
 
-test("the smaller side of a partition never gets to propose", () => {
-  const { trace, summary } = bmcSplit.run();
-  const proposers = trace.events.flatMap((event) =>
-    event.kind === "send" && event.message.kind === "accept" && event.at < bmcSplit.defaults.healAt
-      ? [event.node]
-      : [],
+test("the smaller side of a partition never gets to propose", async () => {
+  const [askers, proposers] = await read(({ split }) =>
+    ["prepare", "accept"].map((kind) =>
+      split.trace.events.flatMap((event) =>
+        event.kind === "send" && event.message.kind === kind ? event.node : [],
+      ),
+    ),
   );
-  expect(new Set(proposers)).toEqual(new Set([0]));
-  expect(summary.beforeHealing).toMatchObject({ firstSide: 114, secondSide: 0 });
+  expect([new Set(askers), new Set(proposers)]).toEqual([new Set([0, 114]), new Set([0])]);
+  expect(await read(({ splitChamber }) => splitChamber.alt)).toMatch(/Seats: drains: 114, [a-z ]+: 113\./);
   expect(correctChoice("ask-split-smaller")).toBe(
     "It decides nothing, because its proposer never gets to propose a value.",
   );

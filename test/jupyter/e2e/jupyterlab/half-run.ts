@@ -50,7 +50,7 @@ export async function expectHalfRunLessonToReopen(home: string, command: string)
   const pictures = outputs.locator("img:visible");
   await outputs.locator(".js-plotly-plot").waitFor();
   await outputs.getByRole("slider").first().waitFor();
-  expect(await outputs.locator("svg.paxoslab-st:visible").count()).toBe(5);
+  expect(await outputs.locator("svg.paxoslab-st:visible").count()).toBe(8);
   expect(await pictures.count()).toBe(0);
   expect(await visibleText()).toContain("The cell has ended.");
   if (command.includes("tslab")) expect(await visibleText()).toContain("set start to a value from 1 to 3");
@@ -60,15 +60,15 @@ export async function expectHalfRunLessonToReopen(home: string, command: string)
   );
 
   await openNotebook(page, server, lesson);
-  // Five diagrams, two games and a chart. A picture that cannot be decoded has no width.
+  // Eight diagrams, two games and a chart. A picture that cannot be decoded has no width.
   const widths = async (): Promise<readonly number[]> =>
     pictures.evaluateAll((images) => images.map((image) => (image as HTMLImageElement).naturalWidth));
-  await expect.poll(async () => (await widths()).filter((width) => width > 300)).toHaveLength(8);
+  await expect.poll(async () => (await widths()).filter((width) => width > 300)).toHaveLength(11);
   expect(await outputs.locator("svg, script").count()).toBe(0);
   expect(await visibleText()).toContain("Run this cell to play.");
   expect(await visibleText()).toContain("set start to a value from 1 to 3");
   expect(await outputs.locator(".paxoslab-drawing, .paxoslab-plotly").allInnerTexts()).toEqual(
-    Array(6).fill(""),
+    Array(9).fill(""),
   );
 
   // The style sheet of a fresh output must not affect the pictures in the others.
@@ -76,8 +76,8 @@ export async function expectHalfRunLessonToReopen(home: string, command: string)
     page,
     copy.cells.findIndex(({ id }) => id === "two-clients"),
   );
-  await outputs.locator("svg.paxoslab-st").waitFor();
-  expect(await pictures.count()).toBe(7);
+  await outputs.locator("svg.paxoslab-st").nth(1).waitFor();
+  expect(await pictures.count()).toBe(9);
 
   await page.getByRole("link", { name: "fast-quorum" }).click();
   await page.getByRole("tab", { name: "README.md" }).waitFor();

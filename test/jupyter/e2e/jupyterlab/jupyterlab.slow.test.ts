@@ -34,7 +34,7 @@ test(
     onTestFinished(server.stop);
     const copy = await readNotebook(join(home, "work", lesson));
     const cells = copy.cells
-      .filter(({ id }) => ["forgotten-promise", "listing", "listing-strikes", "failure-model"].includes(id!))
+      .filter(({ id }) => ["forgotten-vote", "listing", "listing-strikes", "failure-model"].includes(id!))
       .map((cell) => ({ ...cell, source: cell.source.replace('DurablePaxos, "R"', 'DurablePaxos, "Q"') }));
     await writeNotebook(join(home, "work", lesson), { ...copy, cells });
     const browser = await launchBrowser();

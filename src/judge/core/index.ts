@@ -68,7 +68,6 @@ export {
   headline,
   mendFirst,
   inDisplayOrder,
-  numberedSteps,
   sameMistakeText,
   behavesLikeText,
   complaint,
@@ -82,6 +81,6 @@ export {
   unsafeShare,
   harmfulCase,
 } from "./verdict.ts";
-export { brokenRuleLines } from "./broken-rule-report.ts";
+export { brokenRuleLines, numberedSteps } from "./broken-rule-report.ts";
 export { verdictHtml } from "./verdict-html.ts";
 export { oneLine } from "./sentences.ts";

@@ -1,6 +1,6 @@
 import { judgedStyle, playbackHtml } from "../../figures/index.ts";
 import { escapeXml as escapeHtml } from "../../text/index.ts";
-import { brokenRuleHtml } from "./broken-rule-report.ts";
+import { brokenRuleHtml, numberedSteps } from "./broken-rule-report.ts";
 import {
   behavesLikeText,
   callsOf,
@@ -11,7 +11,6 @@ import {
   harmfulCase,
   headline,
   inDisplayOrder,
-  numberedSteps,
   pointsLabel,
   runOf,
   sameMistakeText,

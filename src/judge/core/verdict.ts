@@ -1,5 +1,5 @@
 import { formatCount as count } from "../../text/index.ts";
-import { brokenRuleLines } from "./broken-rule-report.ts";
+import { brokenRuleLines, numberedSteps } from "./broken-rule-report.ts";
 import { isUnsafe, type FailingRun, type Finding } from "./exercise.ts";
 import type { MisbehaviourKind } from "./subject.ts";
 import { catalogued } from "./catalogue.ts";
@@ -238,31 +238,6 @@ export function pointsLabel({ of, outcome }: CaseResult): string {
 }
 
 const caseLine = (one: CaseResult): string => `${signOf(one)} ${one.name} (${pointsLabel(one)})`;
-
-/**
- * The steps of a run as numbered lines. Further lines of a step, which hold what it printed, are indented below it.
- *
- * @param width the minimum width of the numbers.
- */
-export function numberedSteps(
-  { story, stepNumbers, breach: broken }: FailingRun,
-  width = 0,
-): readonly string[] {
-  return story.flatMap((text, index) => {
-    const step = stepNumbers?.[index] ?? index + 1;
-    const omitted = step - (stepNumbers?.[index - 1] ?? index) - 1;
-    const number = `${step}. `.padStart(width + 2);
-    const [first, ...others] = text.split("\n");
-    const indent = " ".repeat(number.length);
-    return [
-      ...(omitted > 0 ? [`${indent}… ${count(omitted, "step")} omitted …`] : []),
-      number + first,
-      ...(step === broken?.step ? [`${indent}✗ This step breaks the ${broken.rule}.`] : []),
-      ...(step === broken?.earlierStep ? [`${indent}! Step ${broken.step} contradicts this one.`] : []),
-      ...others.map((line) => indent + line),
-    ];
-  });
-}
 
 /** @param before the checks whose details are shown above, which are not repeated. */
 function caseText(one: CaseResult, before: readonly CaseResult[]): readonly string[] {

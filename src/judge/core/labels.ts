@@ -1,52 +1,44 @@
-/** Small domains that several exercises draw from. The seed chooses among labels that no plausible bug can tell apart. */
+/**
+ * Small domains that several exercises draw from.
+ *
+ * Invariant: any two labels compare in the same way for every seed. A seeded number would meet some boundary with some seeds
+ * only, such as that of `round * 1000 + node`, so the seed chooses the values and never a ballot.
+ */
 import { formatBallot, type Ballot, type Random } from "../../protocols/core/index.ts";
 
-/** Different values for proposers to propose, all of the same length. */
-export const valueLabels = (random: Random): readonly string[] =>
-  random.shuffle(["drains", "bridge", "school", "clinic", "canals", "sewers"]);
+/** The words of each row have the same initial, so that the rows sort alike whichever are drawn. */
+const words = [
+  ["drains", "depots", "drills"],
+  ["bridge", "boards", "barges"],
+  ["school", "sewers", "stalls"],
+  ["clinic", "canals", "cables"],
+  ["market", "meters", "motors"],
+  ["garden", "gutter", "gauges"],
+];
+
+/** Different values for proposers to propose, all of the same length and in no alphabetical order. */
+export const valueLabels = (random: Random): readonly string[] => words.map((row) => random.pick(row));
 
 /**
  * Families of five ballots, each in ascending order. A history uses one family, so that its ballots collide. The first is the
  * easiest to read, and each of the others defeats a wrong way to compare or store ballots.
  */
-export function ballotFamilies(random: Random): readonly (readonly Ballot[])[] {
-  const r = random.integer(1, 5);
-  const n = random.integer(1, 6);
-  const families: readonly (readonly (readonly [round: number, node: number])[])[] = [
-    // Ballots of one round, and a higher round with a lower node.
-    [
-      [r, n],
-      [r, n + 1],
-      [r + 1, n],
-      [r + 2, n + 2],
-      [r + 3, n + 1],
-    ],
-    // Round 0 and node 0 are falsy.
-    [
-      [0, 0],
-      [0, n],
-      [r, 0],
-      [r, n],
-      [r + 1, 0],
-    ],
-    // As text, 9 sorts after 10; as decimal numbers, 9.1 and 9.10 are equal.
-    [
-      [9, 1],
-      [9, 9],
-      [9, 10],
-      [10, 2],
-      [100, 1],
-    ],
-    // These defeat packing the round and the node into one number, because one of the two overflows.
-    [
-      [1, 99],
-      [1, 226],
-      [2, 0],
-      [2 ** 31 - 1, 1_000 + n],
-      [2 ** 31, 2],
-    ],
-  ];
-  return families.map((family) => family.map(([round, node]) => ({ round, node })));
+export const ballotFamilies: readonly (readonly Ballot[])[] = [
+  // Ballots of one round, and a higher round with a lower node.
+  "2:3 2:4 3:3 4:5 5:4",
+  // Round 0 and node 0 are falsy.
+  "0:0 0:3 2:0 2:3 3:0",
+  // As text, 9 sorts after 10; as decimal numbers, 9.1 and 9.10 are equal.
+  "9:1 9:9 9:10 10:2 100:1",
+  // These defeat packing the round and the node into one number, because one of the two overflows.
+  "1:99 1:226 2:0 2147483647:1003 2147483648:2",
+].map(ballotsOf);
+
+/** Reads ballots that are written as `round:node`. */
+export function ballotsOf(text: string): readonly Ballot[] {
+  return text
+    .split(" ")
+    .map((one) => ({ round: Number(one.split(":")[0]), node: Number(one.split(":")[1]) }));
 }
 
 /**

@@ -8,8 +8,8 @@ import type { Trial } from "./trial.ts";
 
 export interface Labels {
   /**
-   * Varies a count of 1,000 or more by an amount that the seed chooses. The amount is a multiple of 12, so that halves, thirds
-   * and quarters of the count are rounded in the same way for all seeds.
+   * Varies a count of 1,000 or more by an amount that the seed chooses. The amount is a multiple of 60, so that halves, thirds,
+   * quarters and fifths of the count are rounded in the same way for all seeds.
    */
   readonly count: (count: number) => number;
   readonly node: (family: number, position: number) => NodeId;
@@ -17,7 +17,7 @@ export interface Labels {
 }
 
 export function labels(random: Random): Labels {
-  const shift = 12 * random.integer(1, 50);
+  const shift = 60 * random.integer(4, 10);
   // A family maps positions to node ids. Family 0 uses the position itself, and the others have six ids each, in ascending order.
   const families = [
     [],

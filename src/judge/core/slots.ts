@@ -39,7 +39,7 @@ export function slotLabels(random: Random): SlotLabels {
   const singles = commands.slice(0, 4).map((command) => batchOf(command));
   const lookalikes = [batchOf(second, first), batchOf(first, first), batchOf(commands[4]!)];
   const values = [...singles, noOp, batchOf(first, second), batchOf<string>(), ...lookalikes];
-  return { ballots: ballotFamilies(random), commands, values };
+  return { ballots: ballotFamilies, commands, values };
 }
 
 /** An accepted proposal, as positions in the {@link SlotLabels}. */

@@ -1,7 +1,10 @@
+import { readFileSync } from "node:fs";
 import type { AnyExercise, JudgeOptions, Verdict } from "../../../src/judge/core/index.ts";
-import { improbableMistakes, judged, stubOf, triesOf, variantsOf } from "./bank.ts";
+import { improbableMistakes, judged, solutionFile, stubOf, triesOf, variantsOf } from "./bank.ts";
 import { judgedText } from "./from-text.ts";
+import { mutantsOf } from "../mutation/mutants.ts";
 import { submissionsOf } from "../submissions.ts";
+import { withIdioms } from "../wrong/idioms.ts";
 
 /** Judges every known solution of an exercise with several seeds, and lists those whose results differ. */
 export async function stability(
@@ -16,12 +19,17 @@ export async function stability(
     ...(await triesOf(slug)),
     ...(await variantsOf(exercise)),
   ];
+  const solution = readFileSync(solutionFile(slug), "utf8");
+  // Nobody chose the mechanical slips with the judge's inputs in mind.
+  const slips = mutantsOf(solution)
+    .filter((_, index, all) => index % Math.ceil(all.length / 20) === 0)
+    .map(({ id, text }) => ({ name: id, text }));
   const solutions: { name: string; judge: (options: JudgeOptions) => Verdict | Promise<Verdict> }[] = [
     ...modules.map(({ name, module }) => ({
       name,
       judge: (options: JudgeOptions) => judged(exercise, module, options),
     })),
-    ...submissionsOf(slug).map(({ name, text }) => ({
+    ...[...submissionsOf(slug), ...withIdioms(solution), ...slips].map(({ name, text }) => ({
       name,
       judge: (options: JudgeOptions) => judgedText(exercise, text, options),
     })),

@@ -72,7 +72,7 @@ export function labels(random: Random): Labels {
     [a, b, a, b, a],
   ];
   const learners = [[7, 8], [0], [8, 9], [226, 33, 0, 1, 2, 3, 4, 8, 9, 10], [257, 2 ** 16 + 1]];
-  return [...ballotFamilies(random), hugeBallots].map((ballots, family) => ({
+  return [...ballotFamilies, hugeBallots].map((ballots, family) => ({
     proposals: ballots.map((ballot, nth) => ({ ballot, value: values[family]![nth]! })),
     learners: learners[family]!,
   }));

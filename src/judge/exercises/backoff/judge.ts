@@ -34,7 +34,8 @@ const attempts = [
 /** An input refers to one of `settings` by index. The index one past the end refers to an extra setting that the seed chooses. */
 const ranges = generated<BackoffModule, { setting: number; attempt: number }, typeof settings>({
   labels(random) {
-    const roundTrip = 20_000 * random.integer(2, 99);
+    // With a prime, the same divisions leave a remainder for every seed.
+    const roundTrip = 20_000 * random.pick([17, 19, 23]);
     return [...settings, { roundTrip, cap: 64 * roundTrip }];
   },
   examples: nodes(settings.length).flatMap((setting) => attempts.map((attempt) => ({ setting, attempt }))),

@@ -6,7 +6,7 @@ export const seeded = 500;
 export type Label = (ballot: Ballot) => Ballot;
 
 export function labels(random: Random): Label {
-  const chosen = random.integer(300, 799);
+  const chosen = random.integer(520, 599);
   const label = (number: number): number => (number === seeded ? chosen : number);
   return ({ round, node }) => ({ round: label(round), node: label(node) });
 }

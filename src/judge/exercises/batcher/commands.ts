@@ -22,15 +22,14 @@ export type Labels = readonly Family[];
  * overflow 32 bits. Only fixed inputs use the last family, whose clients share their lowest byte, and whose numbers overflow.
  */
 export function labels(random: Random): Labels {
-  const client = random.integer(2, 5);
-  const start = 100 * random.integer(1, 8);
+  const client = random.integer(41, 44);
   return [
     {
       proposer: 1,
       otherProposer: 2,
       clients: range(4).map((nth) => client + nth),
       firstNumbers: [0, 0, 0, 0],
-      start,
+      start: 300,
     },
     { proposer: 0, otherProposer: 1, clients: [10, 0, 1, 9], firstNumbers: [9, 9, 9, 99], start: 997 },
     {
@@ -46,7 +45,7 @@ export function labels(random: Random): Labels {
       otherProposer: 257,
       clients: [1, 257, 513, 769],
       firstNumbers: [2 ** 32 - 1, 999, 0, 0],
-      start,
+      start: 300,
     },
   ];
 }

@@ -12,7 +12,7 @@ import { range } from "../../core/labels.ts";
 type Labels = readonly (readonly number[])[];
 
 function labels(random: Random): Labels {
-  const first = random.integer(2, 5);
+  const first = random.integer(21, 25);
   return [
     range(5).map((nth) => first + nth),
     range(5),

@@ -37,7 +37,7 @@ const largeFamily = 6;
 function labels(random: Random): Labels {
   const [a, b, c] = valueLabels(random) as [string, string, string];
   const ballots = [
-    ...ballotFamilies(random).slice(0, 3),
+    ...ballotFamilies.slice(0, 3),
     // Different ballots that become the same key if round and node are concatenated, or packed into one number.
     [1, 10, 11].map((node) => ({ round: 1, node })).concat({ round: 2, node: 0 }, { round: 11, node: 1 }),
     [100, 256, 1_000]

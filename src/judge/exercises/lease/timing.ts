@@ -129,7 +129,8 @@ export const heartbeats = (specs: readonly QuorumSpec[]): fc.Arbitrary<Heartbeat
     padding: fc.constantFrom(0, 0, 0, 0, 0, 0, 0, 24),
   });
 
-export const usualOrigin = (random: Random): Time => 100_000 * random.integer(2, 7);
+/** All these times lie between the same two powers of 2, so that fractions of a microsecond are rounded alike. */
+export const usualOrigin = (random: Random): Time => 10_000 * random.integer(60, 64);
 
 export function answersOf(
   { quorums, origin, replies, padding }: Heartbeats,

@@ -108,9 +108,9 @@ class Cluster {
   /** The rule that a second chosen value violates. Null once the run is one that could not really happen. */
   #agreement: string | null = "agreement";
 
-  constructor(module: ProposerCalls, schedule: Schedule, trial: Trial, { families, roundTrip }: Labels) {
+  constructor(module: ProposerCalls, schedule: Schedule, trial: Trial, { families }: Labels) {
     const quorums = quorumSystems[schedule.quorums]!;
-    const retry = { roundTrip, cap: roundTrip * 2 ** 20 };
+    const retry = { roundTrip: 7_000, cap: 7_000 * 2 ** 20 };
     this.#trial = trial;
     this.#quorums = quorums;
     this.#family = families[schedule.family]!;

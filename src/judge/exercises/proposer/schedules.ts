@@ -1,7 +1,7 @@
 /** The schedules of the runs in which a proposer is judged. Acceptors, ballots and values are given by position. */
 import * as fc from "fast-check";
-import { nodes, type Ballot, type NodeId, type Random } from "../../../protocols/core/index.ts";
-import { product, valueLabels } from "../../core/labels.ts";
+import { nodes, type NodeId, type Random } from "../../../protocols/core/index.ts";
+import { product, ballotsOf, valueLabels } from "../../core/labels.ts";
 import type { Proposal } from "./acceptors.ts";
 import { majorityOf, quorumSystems } from "./quorums.ts";
 
@@ -48,12 +48,8 @@ export interface Family {
 }
 
 export interface Labels {
-  readonly roundTrip: number;
   readonly families: readonly Family[];
 }
-
-const ballotsOf = (text: string): readonly Ballot[] =>
-  text.split(" ").map((one) => ({ round: Number(one.split(":")[0]), node: Number(one.split(":")[1]) }));
 
 export function labels(random: Random): Labels {
   const [a, b, c, d, e, f] = valueLabels(random) as [string, string, string, string, string, string];
@@ -63,7 +59,6 @@ export function labels(random: Random): Labels {
     rivals: ballotsOf(ballots).map((ballot, nth) => ({ ballot, value: values[nth]! })),
   });
   return {
-    roundTrip: 1_000 * random.integer(2, 40),
     families: [
       family([3, 4], [f], "1:1 1:2 1:5 2:1 3:6", [a, b, c, d, e]),
       // Round 0, node 0 and "" are all falsy. These proposers are acceptors too.

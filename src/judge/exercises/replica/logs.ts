@@ -32,15 +32,15 @@ export type Labels = readonly Family[];
  * the same string as client 11 with sequence 0.
  */
 export function labels(random: Random): Labels {
-  const client = random.integer(1, 5);
+  const client = random.integer(41, 45);
   return [
     { service: "journal", clients: range(3).map((nth) => client + nth), firstSequences: [1, 1, 1] },
     { service: "journal", clients: [0, 300, 10], firstSequences: [9, 9, 2 ** 32 - 1] },
     { service: "journal", clients: [11, 0, 1], firstSequences: [0, 0, 10] },
-    { service: "register", clients: [client + 1, 0, client], firstSequences: [0, 0, 0] },
-    { service: "journal", clients: [client, 16, 0], firstSequences: [0, 1, 0], content: "tick" },
+    { service: "register", clients: [4, 0, 3], firstSequences: [0, 0, 0] },
+    { service: "journal", clients: [3, 16, 0], firstSequences: [0, 1, 0], content: "tick" },
     // After the first command, the state and the result never change.
-    { service: "register", clients: [0, client, 16], firstSequences: [1, 0, 5], content: "x" },
+    { service: "register", clients: [0, 3, 16], firstSequences: [1, 0, 5], content: "x" },
     // Only fixed inputs use these clients, which are equal in their lowest 16 bits.
     { service: "journal", clients: [1, 2 ** 16 + 1, 2 ** 29 + 1], firstSequences: [1, 1, 1] },
   ];

@@ -32,6 +32,8 @@ export default defineConfig({
     "no-console": "error",
   },
   overrides: [
+    // A stub imports what its solution will need.
+    { files: ["exercises/*/*.ts"], excludeFiles: ["**/*.test.ts"], rules: { "no-unused-vars": "off" } },
     { files: ["src/**"], rules: { "parts/imports": "error" } },
     {
       // A function fits on one screen, with its comments.

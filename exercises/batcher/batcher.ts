@@ -1,4 +1,4 @@
-import type { Duration, NodeId, Time } from "paxoslab/core";
+import { sameData, type Duration, type NodeId, type Time } from "paxoslab/core";
 import type { Command } from "paxoslab/protocols/leaderless-log";
 
 /** The value of a slot. An empty batch fills a gap in the log. */

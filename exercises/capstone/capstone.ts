@@ -1,4 +1,4 @@
-import { endOf, itemAt, itemsFrom, withItem, type ClientCommand } from "paxoslab/core";
+import { endOf, itemAt, itemsFrom, withItem, withoutItem, type ClientCommand } from "paxoslab/core";
 import type { Campaign, Disk, Memory, Recovered } from "paxoslab/protocols/joined-log";
 import type { Slot, SlotProposal, Value } from "paxoslab/protocols/multi-paxos";
 import type { AcceptorState } from "paxoslab/protocols/single-decree";

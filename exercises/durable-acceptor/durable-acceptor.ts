@@ -1,4 +1,4 @@
-import { broadcast, compareBallots, type Ballot, type NodeId } from "paxoslab/core";
+import { broadcast, compareBallots, sameBallot, type Ballot, type NodeId } from "paxoslab/core";
 import type {
   Accept,
   AcceptorRole,

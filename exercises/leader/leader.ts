@@ -1,5 +1,12 @@
-import { itemsFrom, type Ballot, type SparseArray } from "paxoslab/core";
-import type { ClientCommand, Proposal, Slot, SlotProposal, Value } from "paxoslab/protocols/multi-paxos";
+import { isAbove, itemsFrom, type Ballot, type SparseArray } from "paxoslab/core";
+import {
+  noOp,
+  type ClientCommand,
+  type Proposal,
+  type Slot,
+  type SlotProposal,
+  type Value,
+} from "paxoslab/protocols/multi-paxos";
 
 /** The parts of a node's state that phase 1 is about. */
 export interface NodeState<C> {

@@ -1,4 +1,4 @@
-import type { NodeId, QuorumSystem } from "paxoslab/core";
+import { sameBallot, withNode, type NodeId, type QuorumSystem } from "paxoslab/core";
 import type { Accepted, Chosen, LearnerRole, LearnerState } from "paxoslab/protocols/single-decree";
 
 /** The learning rule. Remove the underscore from a parameter when you need it. */

@@ -1,4 +1,14 @@
-import { Process, protocolOf, type Ballot, type NodeId } from "paxoslab/core";
+import {
+  isAbove,
+  majoritySize,
+  milliseconds,
+  nextBallot,
+  Process,
+  protocolOf,
+  sameBallot,
+  type Ballot,
+  type NodeId,
+} from "paxoslab/core";
 
 export type Operation = { kind: "propose"; value: string };
 type Proposal = { ballot: Ballot; value: string };

@@ -1,4 +1,4 @@
-import { emptyArray, withItem, type Service, type SparseArray } from "paxoslab/core";
+import { emptyArray, itemAt, withItem, withoutItem, type Service, type SparseArray } from "paxoslab/core";
 import {
   blank,
   commandsIn,

@@ -1,4 +1,13 @@
-import { unchanged, type Protocol } from "paxoslab/core";
+import {
+  isAbove,
+  majoritySize,
+  milliseconds,
+  nextBallot,
+  nodes,
+  sameBallot,
+  unchanged,
+  type Protocol,
+} from "paxoslab/core";
 
 export type Operation =
   | { readonly kind: "get"; readonly key: string }

@@ -85,7 +85,7 @@ const saveLabels = {
 
 /** The bar with the save status, the earlier attempts and the reset button. */
 export function SolutionBar({ model }: ExerciseProps) {
-  const { attempts, state } = model.solution;
+  const { attempts, revision, state } = model.solution;
   const { place } = model.exercise.solution;
   const isFile = useHost().keepsWorkIn === "files";
   const [isAsking, setIsAsking] = useState(false);
@@ -97,7 +97,9 @@ export function SolutionBar({ model }: ExerciseProps) {
     <div class="keep">
       <p>
         <span class="save" data-state={state.value.kind}>
-          {saveLabels[state.value.kind]}
+          {state.value.kind === "saved" && revision.value === null
+            ? "Your first edit will be saved in"
+            : saveLabels[state.value.kind]}
         </span>{" "}
         {isFile ? <code>{place}</code> : place}
       </p>

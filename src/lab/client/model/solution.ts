@@ -19,10 +19,11 @@ export class SolutionText {
   readonly state = signal<SaveState<Solution>>({ kind: "saved" });
   /** Earlier versions of the solution, newest first. */
   readonly attempts = signal<readonly Attempt[]>([]);
+  /** Null while the host has no file, and the text is still the stub. */
+  readonly revision = signal<string | null>(null);
   readonly #host: SolutionHost;
   readonly #slug: string;
   readonly #draftKey: string;
-  #revision: string | null;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #saving: Promise<void> | null = null;
 
@@ -34,7 +35,7 @@ export class SolutionText {
     this.#slug = slug;
     this.#draftKey = `paxoslab:solution:${slug}`;
     this.attempts.value = attempts;
-    this.#revision = solution.revision;
+    this.revision.value = solution.revision;
     this.text.value = solution.text;
     this.#recover(solution);
   }
@@ -42,7 +43,7 @@ export class SolutionText {
   edit(text: string): void {
     if (text === this.text.peek()) return;
     this.text.value = text;
-    storeJson(this.#draftKey, { revision: this.#revision, text });
+    storeJson(this.#draftKey, { revision: this.revision.peek(), text });
     const { kind } = this.state.peek();
     if (kind === "conflict") return;
     if (kind !== "saving") this.state.value = { kind: "unsaved" };
@@ -64,10 +65,10 @@ export class SolutionText {
   /** Polls the host for external edits. */
   async poll(): Promise<void> {
     if (this.#saving) return;
-    const revision = this.#revision;
+    const revision = this.revision.peek();
     const current = await this.#host.solution(this.#slug);
     // A save that has started or finished in the meantime is more recent than this response.
-    if (this.#saving || this.#revision !== revision || current.revision === revision) return;
+    if (this.#saving || this.revision.peek() !== revision || current.revision === revision) return;
     const { kind } = this.state.peek();
     if (kind === "saved" || current.text === this.text.peek()) this.#adopt(current);
     else this.state.value = { kind: "conflict", current };
@@ -78,7 +79,7 @@ export class SolutionText {
     const state = this.state.peek();
     if (state.kind !== "conflict") return;
     this.attempts.value = await this.#host.keepAttempt(this.#slug, state.current.text);
-    this.#revision = state.current.revision;
+    this.revision.value = state.current.revision;
     this.state.value = { kind: "unsaved" };
     await this.save();
   }
@@ -128,12 +129,12 @@ export class SolutionText {
     const text = this.text.peek();
     this.state.value = { kind: "saving" };
     try {
-      const saved = await this.#host.saveSolution(this.#slug, text, this.#revision);
+      const saved = await this.#host.saveSolution(this.#slug, text, this.revision.peek());
       if (saved.kind === "conflict") {
         this.state.value = { kind: "conflict", current: saved.current };
         return;
       }
-      this.#revision = saved.solution.revision;
+      this.revision.value = saved.solution.revision;
       if (text === this.text.peek()) this.#adopt(saved.solution);
       else this.state.value = { kind: "unsaved" };
     } catch (error) {
@@ -144,7 +145,7 @@ export class SolutionText {
 
   #adopt({ text, revision }: Solution): void {
     clearTimeout(this.#timer);
-    this.#revision = revision;
+    this.revision.value = revision;
     this.text.value = text;
     this.state.value = { kind: "saved" };
     removeStored(this.#draftKey);

@@ -30,6 +30,14 @@ describeLab("an exercise in the lab", (visit) => {
     await page.locator(".answer > :not(.earlier) > :is(.tally, .notice)").first().waitFor();
   };
 
+  test("the page says that the solution is saved only once its file exists", async () => {
+    await page.getByText("Your first edit will be saved in").waitFor();
+    await expect(readFile(file)).rejects.toThrow("ENOENT");
+    await check();
+    await page.getByText(/^Saved in/).waitFor();
+    expect(await readFile(file, "utf8")).toContain("TODO");
+  });
+
   test("the stub fails, and stepping through the run highlights the line that sent a message", async () => {
     await check();
     await page.getByText("1 of 13 points.").waitFor();

@@ -31,6 +31,7 @@ homework:
   hw7: { exercises: [reconfiguration, lease], deadline: 2026-11-29 23:59 }
   hw8: { exercises: [replicated-store], deadline: 2026-12-27 23:59 }
 
+scoring: own-work # the untouched stub gets no points, and unsafe work gets half of what it earns
 # The judge gives a project about as many points as an exercise, although it takes much longer.
 points: { kv-server: 30, replicated-store: 100 } # other exercises keep the judge's points
 

@@ -1,2 +1,3 @@
 exercises: [tickets] # folders beside this file
+scoring: own-work
 points: { tickets: 10 }

@@ -32,7 +32,9 @@ export interface SiteLesson extends LessonFile {
 }
 
 export interface SiteExercise
-  extends Pick<CatalogueEntry, "slug" | "title" | "minutes" | "lesson" | "isProject" | "isExtra">, Task {
+  extends
+    Pick<CatalogueEntry, "slug" | "title" | "minutes" | "lesson" | "isProject" | "isExtra" | "ownWork">,
+    Task {
   /** A phrase that describes what the learner implements. */
   readonly task: string;
   /** The task in Hinglish, if there is one. */
@@ -76,7 +78,7 @@ async function readExercise(
   entry: CatalogueEntry,
   hiddenSolutions: readonly string[],
 ): Promise<SiteExercise> {
-  const { slug, title, minutes, lesson, task, isProject, isExtra, packed } = entry;
+  const { slug, title, minutes, lesson, task, isProject, isExtra, ownWork, packed } = entry;
   const texts = await readTask(slug);
   const stub = await stubText(slug);
   if (packed === undefined && !isOfCourse(stub))
@@ -91,6 +93,7 @@ async function readExercise(
     task,
     ...(isProject && { isProject }),
     ...(isExtra && { isExtra }),
+    ownWork,
     ...texts,
     stub,
     importable: await importableIn(slug, stub),

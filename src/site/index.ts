@@ -164,13 +164,14 @@ function dataOf(
       origins,
       digest,
     })),
-    exercises: exercises.map(({ slug, title, minutes, lesson, isProject, isExtra }) => ({
+    exercises: exercises.map(({ slug, title, minutes, lesson, isProject, isExtra, ownWork }) => ({
       slug,
       title,
       minutes,
       lesson,
       ...(isProject && { isProject }),
       ...(isExtra && { isExtra }),
+      ...(ownWork && { ownWork }),
     })),
   };
   return [

@@ -1,4 +1,4 @@
-/** The course's title, homework and deadlines, for the start page. Nothing else of the course file is published. */
+/** The course's title, homework and deadlines, for the start page. */
 import { catalogue, catalogued } from "../judge/core/index.ts";
 import { escapeHtml } from "../text/index.ts";
 import type { Course } from "../grader/course/course.ts";

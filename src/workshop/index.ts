@@ -142,7 +142,7 @@ function resolveNetwork({ folder, host, port, tls, address }: WorkshopOptions): 
 }
 
 /**
- * Registers the custom exercises of a course file, and returns the exercises whose solutions it hides.
+ * Registers the custom exercises and the scoring of a course file, and returns the exercises whose solutions it hides.
  * @throws RangeError if the file is missing or invalid.
  */
 async function loadCourseFile(file: string): Promise<readonly string[]> {
@@ -151,11 +151,18 @@ async function loadCourseFile(file: string): Promise<readonly string[]> {
       `${notFoundMessage("File", file)}\nUse --course to specify the course file that adds your exercises.`,
     );
   // Import the grader lazily, since only rooms with a course file need it.
-  const { addExercises, exercisesIn, readCourse: validate } = await import("../grader/index.ts");
+  const {
+    addExercises,
+    applyScoring,
+    exercisesIn,
+    readCourse: validate,
+  } = await import("../grader/index.ts");
   const text = await readText(file, fileLimits.course);
   await addExercises(exercisesIn(text, file), file);
   // Validate the whole file, so that a misspelt key cannot publish solutions that were meant to be hidden.
-  return validate(text, file, true).hiddenSolutions;
+  const course = validate(text, file, true);
+  await applyScoring(course);
+  return course.hiddenSolutions;
 }
 
 interface Certificate {

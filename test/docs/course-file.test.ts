@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { loadExercise } from "../../src/judge/core/index.ts";
-import { weigherFor } from "../../src/grader/course/checks.ts";
+import { weightsFor } from "../../src/grader/course/checks.ts";
 import { readCourse } from "../../src/grader/course/course.ts";
 import { blocksIn, textOf } from "./guide.ts";
 
@@ -43,7 +43,7 @@ describe(page, () => {
     expect(readCourse(rules, "course.yaml").hiddenSolutions).toContain("acceptor");
     await loadExercise("acceptor");
     const weights = readCourse(rules, "course.yaml").weights.get("acceptor")!;
-    expect(() => weigherFor("acceptor", weights)).not.toThrow();
+    expect(() => weightsFor("acceptor", weights)).not.toThrow();
     expect(readCourse(students, "course.yaml").adjust.map(({ kind }) => kind)).toEqual([
       "signed",
       "set",

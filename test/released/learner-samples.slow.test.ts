@@ -6,7 +6,7 @@ import type { Playback } from "../../src/figures/index.ts";
 import { loadExercise } from "../../src/judge/core/index.ts";
 import { ownSpec } from "../../src/kernel/client/index.ts";
 import { copyCourse } from "../../src/jupyter/commands/jupyter/copies.ts";
-import { weigherFor } from "../../src/grader/course/checks.ts";
+import { weightsFor } from "../../src/grader/course/checks.ts";
 import { answersIn, choicesFrom, walkThrough } from "../../src/lab/client/player/walk.ts";
 import { Catalogue } from "../../src/lab/server/lessons/catalogue.ts";
 import { CopiesOnDisk, openWork, saveWork } from "../../src/lab/server/work-folder.ts";
@@ -58,7 +58,7 @@ describe.each(inTurn(recordings))("from release $release", ({ release, gameCell,
     for (const [slug, names] of Object.entries(checks)) {
       const { stageNames } = await loadExercise(slug);
       for (const name of names) {
-        expect(() => weigherFor(slug, new Map([[name, 1]]))).not.toThrow();
+        expect(() => weightsFor(slug, new Map([[name, 1]]))).not.toThrow();
         if (stageNames) expect([...stageNames.keys()]).toContain(name.replaceAll(" ", "-"));
       }
     }

@@ -116,7 +116,7 @@ describe("the workshop API", () => {
       idea: null,
       text: "",
     };
-    const changes = [{}, { points: 999 }, { points: 999, of: 999 }, { exercise: "=cmd|x" }];
+    const changes = [{ points: 1.5 }, { points: 999 }, { points: 999, of: 999 }, { exercise: "=cmd|x" }];
     const reports = changes.map((change, nth) => ({
       page: "a page",
       number: nth + 1,
@@ -128,7 +128,7 @@ describe("the workshop API", () => {
         (sentence): unknown => expect.stringMatching(sentence),
       ),
     });
-    expect([...room.participantWith(key)!.checks]).toMatchObject([["quorum", { points: 1 }]]);
+    expect([...room.participantWith(key)!.checks]).toMatchObject([["quorum", { points: 1.5 }]]);
   });
 
   it("lets in two hundred people behind one router, though some mistype the code", async () => {

@@ -1,6 +1,6 @@
 /** The differences between two gradings of a class, each with its cause. */
 import { earnedPoints, type Verdict } from "../../judge/core/index.ts";
-import { isCap, marksOf, pointsIn, timeText } from "./grades.ts";
+import { isCap, isOwnWork, marksOf, pointsIn, timeText } from "./grades.ts";
 import type { ClassReport, Grade, Marks, Points } from "./schema.ts";
 
 /**
@@ -68,6 +68,7 @@ function causesInVerdict(then: Grade, now: Grade, isOtherVersion: boolean): read
 }
 
 function causesInCap(then: Grade, now: Grade): readonly string[] {
+  if (isOwnWork(then) || isOwnWork(now)) return causesInScoring(verdictOf(then), verdictOf(now));
   const [before, after] = [capOf(then), capOf(now)];
   if (before === after) return [];
   if (after === null) return ["the cap for unsafe solutions no longer applies"];
@@ -75,6 +76,15 @@ function causesInCap(then: Grade, now: Grade): readonly string[] {
   return verdictOf(then)?.harm === undefined
     ? ['unsafe solutions are capped now, which "unsafe: 100%" in the course file turns off']
     : ["the cap for unsafe solutions now applies"];
+}
+
+function causesInScoring(before: Verdict | null, after: Verdict | null): readonly string[] {
+  if (before === null || after === null) return [];
+  if (before.ownWork === undefined) return ['the course now has "scoring: own-work"'];
+  if (after.ownWork === undefined) return ['the course no longer has "scoring: own-work"'];
+  return outcomesOf(before) === outcomesOf(after) && before.points !== after.points
+    ? ["the share for unsafe solutions, or what the stub passes, has changed"]
+    : [];
 }
 
 /** The percentage at which the grade was capped, by the course or by the judge; null if no cap cost points. */

@@ -1,5 +1,5 @@
 import { basename, dirname, join } from "node:path";
-import { loadExercise } from "../../judge/core/index.ts";
+import { inCourse, loadExercise, withoutOwnWork } from "../../judge/core/index.ts";
 import { version } from "../../platform/runtime/index.ts";
 import type { Graders, Submission } from "../graders.ts";
 import { findSubmissions, type IntakeOptions } from "../intake/class.ts";
@@ -252,7 +252,9 @@ async function attemptOf(
  */
 function noteOf({ text, note = "" }: HandedIn & { readonly kind: "text" }, result: Result): string {
   const claimed = claimedPoints(text);
-  if (claimed === null || result.kind !== "judged" || claimed === result.verdict.points) return note;
+  if (claimed === null || result.kind !== "judged") return note;
+  // The student may have checked the file without the course.
+  if ([result.verdict, withoutOwnWork(result.verdict)].some(({ points }) => points === claimed)) return note;
   return `${note} The file's last line records ${claimed} points, but the grader uses different test inputs, and only its points count.`.trim();
 }
 
@@ -266,7 +268,9 @@ async function resultOf(student: string, handedIn: HandedIn, options: ClassOptio
       const { exercise, text } = handedIn;
       const seed = studentSeed(options.seed, student, exercise);
       const result = await storedOrJudged({ exercise, text, seed }, options);
-      return result.kind === "judged" ? { ...result, verdict: inOwnFile(result.verdict, handedIn) } : result;
+      return result.kind === "judged"
+        ? { ...result, verdict: inCourse(inOwnFile(result.verdict, handedIn)) }
+        : result;
     }
   }
 }

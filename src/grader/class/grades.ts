@@ -1,4 +1,4 @@
-import { earnedPoints, loadedExercise } from "../../judge/core/index.ts";
+import { earnedPoints, loadedExercise, roundPoints } from "../../judge/core/index.ts";
 import { formatCount } from "../../text/index.ts";
 import type { Change, ClassReport, Grade, Marks, Points } from "./schema.ts";
 
@@ -27,7 +27,10 @@ export const uncappedPointsOf = ({ result }: Grade): number =>
  * points, because weights are applied before the cap for unsafe solutions.
  */
 export const basisOf = (grade: Grade): number =>
-  grade.marks?.cases === undefined ? pointsOf(grade) : uncappedPointsOf(grade);
+  grade.marks?.cases === undefined || isOwnWork(grade) ? pointsOf(grade) : uncappedPointsOf(grade);
+
+export const isOwnWork = ({ result }: Grade): boolean =>
+  result.kind === "judged" && result.verdict.ownWork !== undefined;
 
 /** Whether a change is the course's cap for an unsafe solution. In stored reports, only its reason identifies it. */
 export const isCap = ({ because }: Change): boolean => /^at most [\d.]+% of the points, since /.test(because);
@@ -184,8 +187,7 @@ export const maximumOf = (grades: readonly Grade[]): number =>
 export const totalIn = (grades: readonly Grade[]): Points | null =>
   grades.some(isMarked) ? totalOf(grades) : null;
 
-/** Rounds to two decimal places. */
-export const roundPoints = (points: number): number => Math.round(points * 100) / 100;
+export { roundPoints };
 
 /**
  * Formats changes as `−4 (handed in 2 days late), +2 (explained it well)`. It avoids semicolons, at which some
@@ -202,11 +204,12 @@ export function marksText(grade: Grade): string | null {
   const { judged, of, points, cases } = grade.marks;
   const [basis, uncapped] = [basisOf(grade), uncappedPointsOf(grade)];
   const isOther = cases !== undefined || of !== grade.of || judged !== basis;
-  const cap = basis < uncapped ? ` (${uncapped} before the cap for unsafe solutions)` : "";
+  const cap =
+    basis < uncapped && !isOwnWork(grade) ? ` (${uncapped} before the cap for unsafe solutions)` : "";
   const where = cases !== undefined ? "with the weights of this course" : "in this course";
   const scaled = isOther ? `, which is ${judged} of ${of} ${where}` : "";
   const changes = changesText(grade);
-  return `The checks gave ${basis} of ${grade.of} points${cap}${scaled}.${changes === "" ? "" : ` Adjustments: ${changes}.`} The final grade is ${points} of ${of}.`;
+  return `${isOwnWork(grade) ? "The work beyond the stub earned" : "The checks gave"} ${basis} of ${grade.of} points${cap}${scaled}.${changes === "" ? "" : ` Adjustments: ${changes}.`} The final grade is ${points} of ${of}.`;
 }
 
 const formatSigned = (points: number): string => {

@@ -4,7 +4,7 @@
  *
  * Invariant: a check keeps its position and its points when it is renamed, so the position links its two names.
  */
-import { loadedExercise, type CaseResult } from "../../judge/core/index.ts";
+import { loadedExercise, type CaseResult, type Verdict } from "../../judge/core/index.ts";
 import table from "./released-checks.json" with { type: "json" };
 
 interface Check {
@@ -26,28 +26,34 @@ const checksIn040 = (exercise: string): readonly Check[] =>
     points,
   }));
 
-/** Returns the weight of each check of a verdict. */
-export type Weigher = (cases: readonly CaseResult[]) => readonly number[];
+/** The position of each check of a verdict among today's checks, or -1 for one that only a release before 0.2.0 had. */
+export function positionsOf(exercise: string, cases: readonly CaseResult[]): readonly number[] {
+  const fits = (checks: readonly Check[]): boolean =>
+    cases.every(({ name }, index) => name === checks[index]?.name);
+  const checks =
+    [loadedExercise(exercise).cases, checksIn040(exercise)].find(fits) ?? releasedChecks(exercise);
+  return cases.map(({ name }) => checks.findIndex((check) => check.name === name));
+}
 
 /**
+ * The weight of each of today's checks.
+ *
  * @param written the weights in the course file, each keyed by a substring of a check's name.
  * @throws RangeError if a substring does not identify exactly one check, or if all weights are 0.
  */
-export function weigherFor(exercise: string, written: ReadonlyMap<string, number>): Weigher {
-  const current = loadedExercise(exercise).cases;
-  const weights = current.map(({ points }) => points);
+export function weightsFor(exercise: string, written: ReadonlyMap<string, number>): readonly number[] {
+  const weights = loadedExercise(exercise).cases.map(({ points }) => points);
   for (const [part, weight] of written) weights[indexOfCheck(part, exercise)] = weight;
-  if (!weights.some((weight) => weight > 0))
-    throw new RangeError(`weights of ${exercise}: at least one check must count.`);
-  return (cases) => {
-    const fits = (checks: readonly Check[]): boolean =>
-      cases.every(({ name }, index) => name === checks[index]?.name);
-    const checks = [current, checksIn040(exercise)].find(fits) ?? releasedChecks(exercise);
-    const names = checks.map(({ name }) => name);
-    // A check that only an even older release had keeps its own points.
-    return cases.map(({ name, of }) => weights[names.indexOf(name)] ?? of);
-  };
+  if (weights.some((weight) => weight > 0)) return weights;
+  throw new RangeError(`weights of ${exercise}: at least one check must count.`);
 }
+
+/** The weight of each check of a verdict. A check that no longer exists keeps its own points. */
+export const weightsIn = (
+  { exercise, cases }: Pick<Verdict, "exercise" | "cases">,
+  weights: readonly number[],
+): readonly number[] =>
+  positionsOf(exercise, cases).map((position, index) => weights[position] ?? cases[index]!.of);
 
 /**
  * Finds the check whose name contains `part`. The released names are tried first, so that an existing course file

@@ -40,6 +40,8 @@ export interface Course extends TimeSettings {
   readonly exercises: readonly string[];
   /** The exercises whose solutions are hidden from learners. */
   readonly hiddenSolutions: readonly string[];
+  /** Whether the points count only what goes beyond the stub: `scoring: own-work`. */
+  readonly isOwnWork: boolean;
   /** The points of exercises, if they differ from the judge's. */
   readonly points: ReadonlyMap<string, number>;
   /** The homework assignments of a semester, in the order of the file. */
@@ -106,13 +108,20 @@ function parseHiddenSolutions(value: unknown): readonly string[] {
   return value.map(String);
 }
 
+function parseScoring(value: unknown): boolean {
+  if (value === undefined || value === "own-work") return value !== undefined;
+  throw new RangeError(
+    'scoring must be "own-work". To give each check that passes its points, leave it out.',
+  );
+}
+
 function parseTitle(value: unknown): string {
   if (typeof value === "string" && value.trim() !== "") return value.trim();
   throw new RangeError('title must be a string, for example "Distributed Systems, homework 2".');
 }
 
 const keys =
-  "title exercises hideSolutions homework points deadline timeZone dates grace late extensions excused weights unsafe adjust owners keepUntil";
+  "title exercises hideSolutions homework scoring points deadline timeZone dates grace late extensions excused weights unsafe adjust owners keepUntil";
 
 /** Parses a course in YAML or JSON. @throws RangeError with the problem and its position. */
 export const readCourse = (text: string, file: string, allowsUnknownWords = false): Course =>
@@ -145,6 +154,7 @@ export const readCourse = (text: string, file: string, allowsUnknownWords = fals
       title: title === undefined ? null : parseTitle(title),
       exercises: parseFolders(exercises),
       hiddenSolutions: parseHiddenSolutions(fields["hideSolutions"] ?? []),
+      isOwnWork: parseScoring(fields["scoring"]),
       points: new Map(
         Object.entries(byExercise(points, "points")).map(([slug, value]) => [slug, parsePoints(value, slug)]),
       ),

@@ -1,13 +1,20 @@
-import { earnedPoints, unsafeShare } from "../../judge/core/index.ts";
+import {
+  earnedPoints,
+  unsafeShare,
+  withoutOwnWork,
+  withOwnWork,
+  type Verdict,
+} from "../../judge/core/index.ts";
 import { attemptsOf, withAttempts } from "../class/attempts.ts";
 import { roundPoints, pointsOf } from "../class/grades.ts";
 import type { Change, ClassReport, Grade, Marks } from "../class/schema.ts";
 import type { Member } from "../class/roster.ts";
 import { withRoster } from "../class/with-roster.ts";
-import { failedRunOf, weigherFor, type Weigher } from "./checks.ts";
+import { failedRunOf, weightsFor, weightsIn } from "./checks.ts";
 import type { Course } from "./course.ts";
 import { inFile } from "./fields.ts";
 import { chooseAttempts, dayOrderOf, type LateRules } from "./late.ts";
+import { rulesFor } from "./own-work.ts";
 import type { Adjustment } from "./records.ts";
 import { resolveStudents } from "./students.ts";
 import { withUncertainTimes } from "./uncertain-times.ts";
@@ -30,7 +37,7 @@ export function withCourse(
   const rules = inFile(course.file, () => {
     const meant = resolveStudents({ adjust, extensions, excused }, report.grades, members, rows);
     rejectAmbiguousSet(adjust, meant);
-    const weights = new Map([...course.weights].map(([slug, written]) => [slug, weigherFor(slug, written)]));
+    const weights = new Map([...course.weights].map(([slug, written]) => [slug, weightsFor(slug, written)]));
     return { meant, weights, order: dayOrderOf(report, course, members) };
   });
   const grades = [...students].flatMap(([student, studentGrades]) => {
@@ -70,7 +77,7 @@ function asExcused(grade: Grade, reason: string | null): Grade {
 interface OtherRules {
   /** This student's adjustments. */
   readonly adjust: readonly Adjustment[];
-  readonly weights: ReadonlyMap<string, Weigher>;
+  readonly weights: ReadonlyMap<string, readonly number[]>;
 }
 
 /**
@@ -86,7 +93,7 @@ function withMarks(
   const adjustmentsOf = ({ exercise }: Grade) => adjust.filter((entry) => entry.exercise === exercise);
   const worth = grades.map((whole) =>
     attemptsOf(whole).map((attempt) => {
-      const grade = withJudgesCap(withAttempts(whole, [attempt]), !course.unsafe.has(whole.exercise));
+      const grade = rescored(withAttempts(whole, [attempt]), course);
       const of = course.points.get(grade.exercise) ?? grade.of;
       const points = scalePoints(grade, of, weights.get(grade.exercise) ?? null);
       return { grade, of, ...points, cap: capIfUnsafe(grade, { ...points, of }, course) };
@@ -172,29 +179,42 @@ function rejectAmbiguousSet(adjust: readonly Adjustment[], meant: ReadonlyMap<st
 const sum = (judged: number, changes: readonly Change[]): number =>
   roundPoints(changes.reduce((total, { points }) => total + points, judged));
 
-/**
- * Applies or removes the judge's cap for unsafe solutions in a verdict. It is removed if the course has its own cap, so that
- * the student is not shown a cap that does not apply.
- */
-function withJudgesCap(grade: Grade, applies: boolean): Grade {
+function rescored(grade: Grade, course: Course): Grade {
   const { result } = grade;
-  if (result.kind !== "judged" || typeof result.verdict.harm !== "string") return grade;
-  const { verdict } = result;
-  const points = Math.min(earnedPoints(verdict), applies ? unsafeShare * verdict.of : verdict.of);
-  return { ...grade, result: { ...result, verdict: { ...verdict, points } } };
+  if (result.kind !== "judged") return grade;
+  const verdict = course.isOwnWork
+    ? withOwnWork(result.verdict, rulesFor(course, result.verdict))
+    : withJudgesCap(withoutOwnWork(result.verdict), !course.unsafe.has(grade.exercise));
+  return { ...grade, result: { ...result, verdict } };
+}
+
+/**
+ * Applies or removes the judge's cap for unsafe solutions. It is removed if the course has its own cap, so that the student is
+ * not shown a cap that does not apply.
+ */
+function withJudgesCap(verdict: Verdict, applies: boolean): Verdict {
+  if (typeof verdict.harm !== "string") return verdict;
+  return {
+    ...verdict,
+    points: Math.min(earnedPoints(verdict), applies ? unsafeShare * verdict.of : verdict.of),
+  };
 }
 
 /** The judge's points on the course's scale. With custom weights, the sum of the weights of the checks that passed. */
-function scalePoints(grade: Grade, of: number, weigher: Weigher | null): Pick<Marks, "judged" | "cases"> {
+function scalePoints(
+  grade: Grade,
+  of: number,
+  weights: readonly number[] | null,
+): Pick<Marks, "judged" | "cases"> {
   const { result } = grade;
   if (result.kind !== "judged") return { judged: 0 };
-  if (weigher === null) return { judged: roundPoints((pointsOf(grade) / grade.of) * of) };
-  const { cases, disqualified } = result.verdict;
-  const weigh = weigher(cases);
+  const { cases, disqualified, ownWork } = result.verdict;
+  if (weights === null) return { judged: ownWork?.points ?? roundPoints((pointsOf(grade) / grade.of) * of) };
+  const weigh = weightsIn(result.verdict, weights);
   const all = weigh.reduce((sum, weight) => sum + weight, 0);
   const passed = weigh.filter((_, index) => cases[index]!.outcome.kind === "passed");
   const earned = disqualified === null ? passed.reduce((sum, weight) => sum + weight, 0) : 0;
-  const judged = roundPoints((earned / all) * of);
+  const judged = ownWork?.points ?? roundPoints((earned / all) * of);
   return { judged, cases: weigh.map((weight) => roundPoints((weight / all) * of)) };
 }
 
@@ -202,9 +222,9 @@ function scalePoints(grade: Grade, of: number, weigher: Weigher | null): Pick<Ma
 function capIfUnsafe(
   { exercise, result }: Grade,
   { judged, of }: { readonly judged: number; readonly of: number },
-  { unsafe }: Course,
+  { unsafe, isOwnWork }: Course,
 ): readonly Change[] {
-  if (result.kind !== "judged") return [];
+  if (result.kind !== "judged" || isOwnWork) return [];
   const { harm, cases } = result.verdict;
   // Verdicts before release 0.2.0 do not say whether the solution is safe.
   const failedRun = harm === undefined && unsafe.has(exercise) ? failedRunOf(exercise, cases) : null;

@@ -7,7 +7,8 @@
  * Matches the stamp, a comment that records the exercise, the points and the author. It is the file's last line, so that line
  * numbers in the grader's messages match those in the editor.
  */
-const stamp = /^\/\/ Handed in: ([a-z0-9-]+), (?:(\d+) of \d+ points so far|not checked), by (.*)\n?/gm;
+const stamp =
+  /^\/\/ Handed in: ([a-z0-9-]+), (?:(\d+(?:\.\d+)?) of \d+ points so far|not checked), by (.*)\n?/gm;
 
 /**
  * Names and stamps a solution. The name includes the student's, because in Google Classroom and in email nothing else

@@ -22,6 +22,7 @@ import {
   leftoversText,
   problemOf,
   isolationsOf,
+  isOwnWork,
   seedsOf,
 } from "../class/grades.ts";
 import type { ClassReport, Grade } from "../class/schema.ts";
@@ -200,8 +201,8 @@ export function gradescope(report: ClassReport): string {
   const grades = onlySubmission(report, "gradescope");
   const summary = grades.flatMap((grade) => {
     const file = fileText(grade);
-    const cap =
-      grade.result.kind === "judged" && grade.marks === undefined ? capText(grade.result.verdict) : null;
+    const isUnexplained = grade.marks === undefined || isOwnWork(grade);
+    const cap = grade.result.kind === "judged" && isUnexplained ? capText(grade.result.verdict) : null;
     return [
       problemOf(grade) ?? cap ?? [],
       marksText(grade) ?? [],

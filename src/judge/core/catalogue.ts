@@ -20,6 +20,19 @@ export interface CatalogueEntry {
   readonly load: () => Promise<{ readonly exercise: { readonly slug: string } }>;
   /** Present only if a course has added the exercise: the data that other processes need to add it to their catalogues too. */
   readonly packed?: PackedExercise;
+  /** Present only if a course with `scoring: own-work` is loaded. */
+  readonly ownWork?: OwnWorkRules | undefined;
+}
+
+/** How a course with `scoring: own-work` turns the checks of one exercise into points. */
+export interface OwnWorkRules {
+  /** The positions of the checks that the untouched stub passes. */
+  readonly stub: readonly number[];
+  /** The factor for an unsafe solution. */
+  readonly unsafe: number;
+  /** The course's maximum and its weight for each check, if they are not the judge's. */
+  readonly of?: number;
+  readonly weights?: readonly number[];
 }
 
 /** An exercise that a course has added, as plain data for other threads and processes. */
@@ -73,7 +86,7 @@ const entries: CatalogueEntry[] = [
     task: "which slots to ask about, what to adopt, and what fills the gaps",
     load: () => import("../exercises/leader/judge.ts"),
   }),
-  entry("replica", "The replica", "05-multi-paxos", 30, ["learner"], {
+  entry("replica", "The replica", "05-multi-paxos", 30, [], {
     task: "execute a log in order, and each command only once",
     load: () => import("../exercises/replica/judge.ts"),
   }),
@@ -187,6 +200,11 @@ export function addToCatalogue(entry: CatalogueEntry): void {
   else if (entries[place]!.packed === undefined && entries[place]!.isProject !== true)
     throw new RangeError(`The package has an exercise "${entry.slug}" already: call yours something else.`);
   else entries[place] = entry;
+}
+
+export function setOwnWorkRules(slug: string, ownWork: OwnWorkRules | undefined): void {
+  const entry = catalogued(slug);
+  entries[entries.indexOf(entry)] = { ...entry, ownWork };
 }
 
 /** @throws RangeError if there is no such exercise. The message lists the exercises that exist. */

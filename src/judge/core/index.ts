@@ -1,12 +1,14 @@
 /** Exercises, their cases, and verdicts as text. Pure: callers decide how a solution runs. */
 export {
   type CatalogueEntry,
+  type OwnWorkRules,
   type PackedExercise,
   catalogue,
   addToCatalogue,
   catalogued,
   loadExercise,
   loadedExercise,
+  setOwnWorkRules,
 } from "./catalogue.ts";
 export type { CourseCase } from "./course-check.ts";
 export { addCourseExercise, misjudged, type CourseExercise } from "./course-exercise.ts";
@@ -46,6 +48,7 @@ export {
 export { allowedImports, importRule } from "./imports.ts";
 export { NotPlainData, plainData, type Json } from "./plain-data.ts";
 export { type JudgeOptions, judge, seedFor, keptText } from "./judge.ts";
+export { inCourse, roundPoints, withoutOwnWork, withOwnWork } from "./own-work.ts";
 export { anyPort, type AnyPort, type Port } from "./port.ts";
 export {
   inProcess,

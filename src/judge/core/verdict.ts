@@ -27,6 +27,11 @@ export interface Verdict {
   readonly harm?: string | null;
   /** For an unsafe solution: the points of the checks that it passes, before the cap. */
   readonly pointsBeforeCap?: number;
+  /**
+   * Set if a course with `scoring: own-work` has computed `points`: how it did, in sentences that may be empty, and the points
+   * with the course's own maximum and weights.
+   */
+  readonly ownWork?: { readonly explanation: string; readonly points: number; readonly of: number };
   /** How many different questions were asked. */
   readonly questions: number;
 }
@@ -77,9 +82,10 @@ export const earnedPoints = ({ cases, disqualified }: Pick<Verdict, "cases" | "d
 export interface TextOptions {
   /**
    * With `first`, only two failed checks are shown in detail: the first one, and the first that shows a safety violation or,
-   * failing that, has a run. Default: `all`.
+   * failing that, has a run. With `one`, a text has only the first, and omits the checks that passed if several fail.
+   * Default: `all`.
    */
-  readonly details?: "all" | "first";
+  readonly details?: "all" | "first" | "one";
 }
 
 /** The first failed check that shows a run in which a safety invariant is violated. */
@@ -92,15 +98,20 @@ export const harmfulCase = (cases: readonly CaseResult[]): CaseResult | undefine
   );
 
 /** Why a solution counts as unsafe, as a clause. A stored verdict may have no run to show. */
-const harmText = (harm: string, cases: readonly CaseResult[]): string =>
+export const harmText = (harm: string, cases: readonly CaseResult[]): string =>
   harmfulCase(cases) === undefined
     ? `the solution is unsafe: ${harm}`
     : `the judge found a run in which ${harm}`;
 
-/** Explains why the score is lower than the points of the passed checks. Null if it is not. */
+/** Explains why the score differs from the points of the passed checks. Null if it does not. */
 export function capText(verdict: Verdict): string | null {
-  const { cases, disqualified, harm, points } = verdict;
+  const { cases, disqualified, harm, points, of, ownWork } = verdict;
   if (disqualified !== null) return `No points: ${disqualified.sentence}`;
+  if (ownWork !== undefined) {
+    const isOther = ownWork.points !== points || ownWork.of !== of;
+    const inCourse = isOther ? ` In this course, that is ${ownWork.points} of ${ownWork.of}.` : "";
+    return `${ownWork.explanation}${inCourse}`.trim() || null;
+  }
   const earned = earnedPoints(verdict);
   return typeof harm === "string" && points < earned
     ? `Capped at half of the points, because ${harmText(harm, cases)}. The checks that passed are worth ${earned}.`
@@ -120,8 +131,12 @@ export function verdictText(verdict: Verdict, { details = "all" }: TextOptions =
   const cases = inDisplayOrder(verdict);
   const wrong = cases.filter((one) => isWrong(one) && !isOffer(one));
   const first = [wrong[0], harmfulCase(wrong) ?? wrong.find(({ outcome }) => runOf(outcome) !== null)];
-  const detailed = details === "all" ? wrong : wrong.filter((one) => first.includes(one));
-  const lines = cases.flatMap((one) =>
+  const detailed = { all: wrong, first: wrong.filter((one) => first.includes(one)), one: wrong.slice(0, 1) }[
+    details
+  ];
+  const isBrief = details === "one" && wrong.length > 1;
+  const listed = cases.filter(({ outcome }) => !isBrief || outcome.kind !== "passed");
+  const lines = listed.flatMap((one) =>
     detailed.includes(one)
       ? caseText(one, detailed.slice(0, detailed.indexOf(one)))
       : [caseLine(one), ...(isOffer(one) ? offerLines(one) : [])],
@@ -132,7 +147,7 @@ export function verdictText(verdict: Verdict, { details = "all" }: TextOptions =
     headline(verdict),
     ...(cap === null ? [] : ["", cap]),
     ...(verdict.behavesLike === null ? [] : ["", behavesLikeText(verdict.behavesLike)]),
-    ...(wrong.length < 2 ? [] : ["", `Start with this check: ${wrong[0]!.name}.`]),
+    ...(detailed.length < 2 ? [] : ["", `Start with this check: ${wrong[0]!.name}.`]),
     "",
     ...lines,
     ...(remarks.length === 0 ? [] : ["", ...remarks]),

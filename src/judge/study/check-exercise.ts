@@ -73,8 +73,8 @@ export async function checkFile(
         : `${file} cannot be read (${text.code ?? text.message}).`;
     return { slug, file, printed: "", kind: "not judged", sentence };
   }
-  const { packed, isProject } = catalogued(slug);
-  const task = { slug, ...(packed && { packed }), solution: { text }, seed, longerSeed, withLines };
+  const { packed, ownWork, isProject } = catalogued(slug);
+  const task = { slug, ...(packed && { packed }), ownWork, solution: { text }, seed, longerSeed, withLines };
   const check = async (savedFailures: SavedFailures): Promise<Checked> => {
     const prepared = checker?.child.connected === true ? [checker.child] : [];
     const start: StartRunner = (onMessage) => runnerOf(prepared.pop() ?? forkChecker())(onMessage);

@@ -1,9 +1,9 @@
-/** Keeps a project's failures in the folder `failures` of the work folder. */
+/** Keeps a solution's failures in the folder `failures` of the work folder. */
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { playbackHtml } from "../../figures/index.ts";
-import { catalogued, inDisplayOrder, isPass, runOf } from "../core/index.ts";
+import { catalogued, inDisplayOrder, isPass, runOf, verdictHtml, type Verdict } from "../core/index.ts";
 import {
   isSamePath,
   makeFolder,
@@ -42,25 +42,39 @@ export function failureFile(slug: string, solution: string, work: string): Failu
   };
 }
 
-/** Writes a project's failing run to a page with the player, for a terminal that cannot show it, and says where the page is. */
+/** Writes what a terminal does not show to a page, and says where the page is. */
 export async function withRunPage(checked: Checked): Promise<Checked> {
   const { slug, file } = checked;
-  if (checked.kind !== "judged" || catalogued(slug).isProject !== true) return checked;
-  const [playback] = inDisplayOrder(checked.verdict).flatMap(({ outcome }) => runOf(outcome)?.playback ?? []);
-  if (playback === undefined) return checked;
+  const content = checked.kind === "judged" ? pageContent(checked.verdict) : null;
+  if (content === null) return checked;
   const path = `${basePath(slug, file, defaultWorkFolder())}.html`;
   const page = `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${escapeXml(catalogued(slug).title)}: the failing run</title>
-<main style="font-family: system-ui, sans-serif">${playbackHtml(playback)}</main>
+<title>${escapeXml(catalogued(slug).title)}: ${content.title}</title>
+<main style="font-family: system-ui, sans-serif">${content.html}</main>
 </html>
 `;
-  const run = isPass(checked.verdict) ? "the run of the optional bonus stage" : "the whole run";
   const remark = await write(path, page).then(
-    () => `To step through ${run}, with every state and message, open ${shownPath(path)} in a browser.`,
-    (error: Error) => `The whole run could not be written to ${shownPath(path)} (${error.message}).`,
+    () => `To ${content.purpose}, open ${shownPath(path)} in a browser.`,
+    (error: Error) =>
+      `The page with ${content.title} could not be written to ${shownPath(path)} (${error.message}).`,
   );
   return withRemarks(checked, [remark]);
+}
+
+/** A project's failing run in the player, or all the failures of an exercise that has several. */
+function pageContent(verdict: Verdict): { html: string; title: string; purpose: string } | null {
+  if (catalogued(verdict.exercise).isProject !== true) {
+    const failed = verdict.cases.filter(({ outcome }) => ["failed", "misbehaved"].includes(outcome.kind));
+    if (failed.length < 2) return null;
+    const html = verdictHtml(verdict, { details: "first" });
+    return { html, title: "all failures", purpose: "see the other failures and their runs" };
+  }
+  const [playback] = inDisplayOrder(verdict).flatMap(({ outcome }) => runOf(outcome)?.playback ?? []);
+  if (playback === undefined) return null;
+  const run = isPass(verdict) ? "the run of the optional bonus stage" : "the whole run";
+  const purpose = `step through ${run}, with every state and message`;
+  return { html: playbackHtml(playback), title: "the failing run", purpose };
 }

@@ -11,15 +11,7 @@ export {
 export { noteProgress, ProgressError, progressFile, readProgress } from "./progress.ts";
 export { afterAttempt, type Progress } from "./progress-record.ts";
 export { screen, scrolledIn, type Terminal } from "./screen.ts";
-export {
-  advance,
-  emptySession,
-  nextToDo,
-  type Happening,
-  type Key,
-  type Session,
-  type Wish,
-} from "./session.ts";
+export { advance, emptySession, type Happening, type Key, type Session, type Wish } from "./session.ts";
 export { handedOut, isUntouched, keepAttempt, layOut, reset, stubText, updateExercise } from "./stubs.ts";
 export { solutionText } from "./reference-solutions.ts";
 export { hintsOf } from "./hints.ts";
@@ -27,3 +19,4 @@ export { lineOfMessage, type MessageLines } from "./solution-runner.ts";
 export { exercisesFolder, exercisesHere, solutionFile } from "./folders.ts";
 export { learnersPath, migrateSolutions } from "./migrate-solutions.ts";
 export { assertPasses } from "./assert-passes.ts";
+export { nextToDo } from "./next-exercise.ts";

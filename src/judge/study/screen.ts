@@ -1,6 +1,7 @@
 import { stripVTControlCharacters, styleText } from "node:util";
 import wrapAnsi from "wrap-ansi";
 import { callsOf, catalogue, catalogued, indentedCall, isPass } from "../core/index.ts";
+import { isOnPath, nextStepAfter } from "./next-exercise.ts";
 import { checkedText } from "./notebook-check.ts";
 import { openedHints } from "./progress-record.ts";
 import { recheckNotice, stricterTaskNotice } from "./stricter-judges.ts";
@@ -81,9 +82,11 @@ function wrapped(line: string, width: number): readonly string[] {
 
 function header(session: Session): readonly string[] {
   const { title, lesson, minutes, task } = catalogued(session.slug);
-  const passed = catalogue.filter(({ slug }) => hasPassedBefore(session, slug)).length;
+  const all = catalogue.filter(({ slug }) => isOnPath(slug) || !isOnPath(session.slug));
+  const passed = all.filter(({ slug }) => hasPassedBefore(session, slug)).length;
+  const count = `${passed} of ${all.length} ${isOnPath(session.slug) ? "on the path" : "exercises"} passed`;
   return [
-    `${styleText("bold", title)}  ${styleText("dim", `${lesson === "" ? "from your course" : `lesson ${lesson}, about ${minutes} min`} · ${passed} of ${catalogue.length} exercises passed`)}`,
+    `${styleText("bold", title)}  ${styleText("dim", `${lesson === "" ? "from your course" : `lesson ${lesson}, about ${minutes} min`} · ${count}`)}`,
     ...(task === "" ? [] : [styleText("dim", `${capitalise(task)}.`)]),
     `Edit ${styleText("cyan", session.file)}, which is checked whenever you save. The task is in the README beside it.`,
     "",
@@ -118,6 +121,7 @@ function verdictLines(session: Session): readonly string[] {
   const lines = `${typeErrors}${checkedText(checked, { details: "first" })}`.split(/\r\n?|\n/).map(coloured);
   const isDone = checked.kind === "judged" && isPass(checked.verdict);
   const solution = session.isSolutionHidden ? "" : "s shows the reference solution, ";
+  const next = isDone ? nextStepAfter(session.slug, session.progress) : null;
   const stricter =
     checked.kind === "judged" && !isDone ? stricterTaskNotice(session.slug, progressIn(session)) : null;
   return [
@@ -125,6 +129,7 @@ function verdictLines(session: Session): readonly string[] {
     ...lines,
     ...(stricter === null ? [] : ["", stricter]),
     ...(isDone ? ["", styleText("green", `Passed. ${solution}n opens the next exercise.`)] : []),
+    ...(next === null ? [] : [next.sentence]),
   ];
 }
 

@@ -1,4 +1,5 @@
 import { catalogue, catalogued, isPass, mendFirst } from "../core/index.ts";
+import { nextToDo } from "./next-exercise.ts";
 import type { Checked } from "./solution-runner.ts";
 import type { Hint } from "./hints.ts";
 import { noProgress, openedHints, untouched, withHint, type Progress } from "./progress-record.ts";
@@ -86,14 +87,6 @@ export const emptySession: Session = {
   notice: null,
   scrolled: 0,
 };
-
-/** The first exercise that has not been passed, in the order of the course with extra practice last; null if all have. */
-export function nextToDo({ exercises }: Progress, after?: string): string | null {
-  const start = catalogue.findIndex(({ slug }) => slug === after) + 1;
-  const inTurn = [...catalogue.slice(start), ...catalogue.slice(0, start)];
-  const open = inTurn.filter(({ slug }) => (exercises[slug]?.passedAt ?? null) === null);
-  return (open.find(({ isExtra }) => !isExtra) ?? open[0])?.slug ?? null;
-}
 
 /** The session's pure transition function: returns the state after an event, and the effects to carry out. */
 export function advance(session: Session, happening: Happening): SessionStep {

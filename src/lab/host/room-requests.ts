@@ -46,7 +46,7 @@ const deed = v.variant("kind", [
   ofKind("chose", answer),
   ofKind("checked", {
     exercise: slug,
-    points: count,
+    points: v.pipe(v.number(), v.minValue(0)),
     of: count,
     /** The name of the first failing check, or null if all pass. */
     failing: v.nullable(textUpTo(1_000)),

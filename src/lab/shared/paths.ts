@@ -1,3 +1,4 @@
+import { coreSteps } from "../../judge/study/core-steps.ts";
 import { formatCount } from "../../text/index.ts";
 import type { ExerciseSummary, LessonSummary } from "../host/lessons.ts";
 
@@ -29,27 +30,11 @@ export const coursePaths: readonly CoursePath[] = [
   {
     name: "core",
     time: "The course",
-    goal: "seven lessons, seven exercises and a project",
+    goal: "seven lessons, five exercises and a project",
     outcome:
       "prove Paxos safe and build it, take over a replicated log from a failed leader, and say what it costs to skip the leader or to tolerate a liar",
     onward: "The other lessons are optional, and “Raft and operations” is the best place to continue.",
-    steps: [
-      "01-bmc-meeting",
-      "02-single-decree",
-      "acceptor",
-      "proposer",
-      "learner",
-      "03-failures",
-      "04-duels",
-      "paxos-server",
-      "05-multi-paxos",
-      "leader",
-      "replica",
-      "08-fast-paxos",
-      "fast-recovery",
-      "09-byzantine",
-      "pbft-backup",
-    ],
+    steps: coreSteps,
   },
   {
     name: "all",

@@ -1,12 +1,16 @@
 import { describe, expect, it } from "vitest";
 import { loadExercise, type CaseResult } from "../../../src/judge/core/index.ts";
-import { weigherFor } from "../../../src/grader/course/checks.ts";
+import { weightsFor, weightsIn } from "../../../src/grader/course/checks.ts";
 import released from "../../../src/grader/course/released-checks.json" with { type: "json" };
 
 type Checks = readonly { readonly name: string; readonly points: number }[];
 
 const resultsOf = (checks: Checks): readonly CaseResult[] =>
   checks.map(({ name, points }) => ({ name, why: "", of: points, outcome: { kind: "passed" } }));
+
+const weigherFor =
+  (exercise: string, written: ReadonlyMap<string, number>) => (cases: readonly CaseResult[]) =>
+    weightsIn({ exercise, cases }, weightsFor(exercise, written));
 
 describe.each(Object.entries(released))("the checks of %s", async (slug, before: Checks) => {
   const { cases } = await loadExercise(slug);
@@ -24,7 +28,7 @@ describe.each(Object.entries(released))("the checks of %s", async (slug, before:
   });
 });
 
-it("weigherFor accepts a name of release 0.4.0, in a course file and in a stored report", async () => {
+it("weightsFor accepts a name of release 0.4.0, in a course file and in a stored report", async () => {
   const { cases } = await loadExercise("lease");
   const stored = cases.map((one, index) =>
     index === 5 ? { ...one, name: "holds the lease while a majority of the members is loyal" } : one,
@@ -40,7 +44,7 @@ it("weigherFor accepts a name of release 0.4.0, in a course file and in a stored
 it.each([
   ["no current name contains it", "refuses to accept", 6],
   ["it now occurs only in the name of another check", "up", 8],
-])("weigherFor matches a substring of a released check name although %s", async (_, part, index) => {
+])("weightsFor matches a substring of a released check name although %s", async (_, part, index) => {
   const { cases } = await loadExercise("acceptor");
   expect(weigherFor("acceptor", new Map([[part, 99]]))(resultsOf(cases)).indexOf(99)).toBe(index);
 });

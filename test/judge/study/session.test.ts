@@ -13,7 +13,6 @@ import { screen, scrolledIn } from "../../../src/judge/study/screen.ts";
 import {
   advance,
   emptySession,
-  nextToDo,
   type Happening,
   type Key,
   type Session,
@@ -147,18 +146,10 @@ describe("a paxoslab learn session", () => {
     expect(shown(press(session, "h"))).not.toContain("The disk is full.");
   });
 
-  it("nextToDo picks the next unpassed exercise and wraps around", () => {
-    expect(nextToDo(noProgress)).toBe("acceptor");
-    expect(nextToDo(passed("acceptor", "proposer"))).toBe("learner");
-    expect(nextToDo(noProgress, "durable-acceptor")).toBe("kv-server");
-    expect(nextToDo(passed("acceptor"), catalogue.at(-1)!.slug)).toBe("proposer");
-    expect(nextToDo(passed(...catalogue.map(({ slug }) => slug)))).toBeNull();
-  });
-
-  it("offers extra practice only when everything else has been passed, and marks it in the list", () => {
-    expect(nextToDo(noProgress, "replica")).toBe("reconfiguration");
-    const required = catalogue.flatMap(({ slug, isExtra }) => (isExtra ? [] : slug));
-    expect(nextToDo(passed(...required, "ballots"))).toBe("quorum");
+  it("counts the exercises of the path, and marks extra practice in the list", () => {
+    expect(shown({ ...begun, slug: "proposer", progress: passed("acceptor", "learner") })).toContain(
+      "1 of 6 on the path passed",
+    );
     expect(shown(press(begun, "l"))).toMatch(/Quorums \(extra\)[^]*A Paxos server \(project\)/);
   });
 

@@ -160,12 +160,12 @@ test.each(coursePaths.slice(0, 2))("stepAfter follows the path $name, and stops 
 });
 
 test("stepAfter leads from an optional exercise back to the path", () => {
-  expect(after("durable-acceptor", corePath.steps!.slice(0, 6))).toBe("04-duels");
+  expect(after("durable-acceptor", corePath.steps!.slice(0, 5))).toBe("04-duels");
 });
 
 test("stepAfter finishes an optional part, and then leads back to the path", () => {
   expect(after("commit-rule", ["10-relatives"])).toBe("07-membership-and-reads");
-  expect(after("06c-alarms", corePath.steps!.slice(0, 6))).toBe("04-duels");
+  expect(after("06c-alarms", corePath.steps!.slice(0, 5))).toBe("04-duels");
 });
 
 test("nextOn resumes a half-done lesson that is off the path, if it was the last one worked on", () => {

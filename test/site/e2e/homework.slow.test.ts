@@ -72,7 +72,7 @@ it("paxoslab site omits hidden solutions, even when it overwrites a site that ha
   const shown = solutions.filter(([slug]) => slug !== "acceptor");
   expect(leaks()).toEqual(shown.map(([slug]) => `${slug} in exercises/${slug}/reference.ts`).toSorted());
 
-  writeFileSync(course, "exercises: [tickets]\nhideSolutions: all\n");
+  writeFileSync(course, "exercises: [tickets]\nhideSolutions: all\nscoring: own-work\n");
   expect(paxoslab("site", "--out", site, "--course", course)).toContain(
     "still contain a minified correct program",
   );
@@ -135,6 +135,10 @@ it(
     expect(text).toContain("3 of 3 points");
     await page.getByText("All checks passed.").waitFor();
     expect(await page.getByRole("button", { name: "Compare with the reference" }).count()).toBe(0);
+
+    await page.goto(`${server.address}exercises/proposer/`);
+    expect((await fileAfter("File to hand in")).text).toContain("0 of 30 points");
+    await page.getByText("the untouched stub gets 13").waitFor();
 
     const files = {
       [name]: text,

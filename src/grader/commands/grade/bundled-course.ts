@@ -25,6 +25,7 @@ export interface BundledCourse {
 const sharedKeys = [
   "title",
   "homework",
+  "scoring",
   "points",
   "deadline",
   "timeZone",

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
-import { catalogue, loadExercise } from "../../../judge/core/index.ts";
+import { catalogue } from "../../../judge/core/index.ts";
 import {
   decodeText,
   decodingNote,
@@ -12,6 +12,7 @@ import {
 } from "../../../platform/files/index.ts";
 import {
   addExercises,
+  applyScoring,
   exercisesIn,
   mergeReports,
   oneLine,
@@ -37,8 +38,7 @@ export async function loadCourse(file: string, allowsUnknownWords = false): Prom
   await addExercises(folders, file).catch(asFileError);
   for (const folder of folders) await warnOfCopiedExample(resolve(dirname(file), folder));
   const course = orFileError(() => readCourse(text, file, allowsUnknownWords));
-  // The course's weights refer to checks by name, so these exercises have to be loaded.
-  await Promise.all([...course.weights.keys()].map(loadExercise));
+  await applyScoring(course).catch(asFileError);
   return course;
 }
 

@@ -5,6 +5,7 @@ import { catalogue, catalogued, isPass } from "../../core/index.ts";
 import { notFoundMessage, isSamePath } from "../../../platform/files/index.ts";
 import { checkFile, type CheckOptions, type PreparedChecker } from "../../study/check-exercise.ts";
 import { learnersPath, migrateSolutions } from "../../study/migrate-solutions.ts";
+import { nextStepAfter } from "../../study/next-exercise.ts";
 import { checkedText } from "../../study/notebook-check.ts";
 import { noteProgress, ProgressError, readProgress } from "../../study/progress.ts";
 import { layOut } from "../../study/stubs.ts";
@@ -88,10 +89,13 @@ async function checkSolution(
   ]);
   line.clear();
   const location = isLearnersFile(slug, file) ? `\nYour solution: ${shownPath(file)}\n` : "";
-  process.stdout.write(`${typeErrors}${checkedText(checked)}\n${location}`);
+  process.stdout.write(`${typeErrors}${checkedText(checked, { details: "one" })}\n${location}`);
   if (checked.kind === "not judged") return checkExitCode.notPassed;
-  const stricter = stricterTaskNotice(slug, (await readProgress()).exercises[slug] ?? untouched);
+  const progress = await readProgress();
+  const stricter = stricterTaskNotice(slug, progress.exercises[slug] ?? untouched);
   if (!isPass(checked.verdict) && stricter !== null) process.stdout.write(`${stricter}\n`);
+  const next = isPass(checked.verdict) && text === undefined ? nextStepAfter(slug, progress) : null;
+  if (next !== null) process.stdout.write(`${next.sentence} To begin it: npx paxoslab learn ${next.slug}\n`);
   // Only the learner's own solution file counts as progress, because any other file may be somebody else's.
   if (isLearnersFile(slug, file)) {
     await noteProgress(slug, (before) => afterAttempt(before, checked.verdict, new Date())).catch(

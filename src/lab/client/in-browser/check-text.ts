@@ -1,4 +1,9 @@
-import { catalogued, type PackedExercise, type SavedFailures } from "../../../judge/core/index.ts";
+import {
+  catalogued,
+  type OwnWorkRules,
+  type PackedExercise,
+  type SavedFailures,
+} from "../../../judge/core/index.ts";
 import { withFinale, withSearchAdvice } from "../../../judge/study/finale.ts";
 import { asidePath } from "../../../platform/files/browser.ts";
 import { withSavedFailures, type FailureFile } from "../../../judge/study/saved-failures.ts";
@@ -15,6 +20,7 @@ export interface CheckTextOptions extends JudgingOptions {
   readonly longerSeed?: number | undefined;
   /** The bundled judge, for a custom exercise. */
   readonly packed?: PackedExercise | undefined;
+  readonly ownWork?: OwnWorkRules | undefined;
 }
 
 /** Judges the learner's solution. The failures of a project are saved in the browser's storage. */
@@ -52,7 +58,7 @@ async function checkText(
   text: string,
   start: () => Worker,
   savedFailures: SavedFailures,
-  { seed = 1, longerSeed, packed, ...options }: CheckTextOptions,
+  { seed = 1, longerSeed, packed, ownWork, ...options }: CheckTextOptions,
 ): Promise<Judged> {
   const task = {
     slug,
@@ -61,6 +67,7 @@ async function checkText(
     longerSeed,
     withLines: true,
     savedFailures,
+    ownWork,
     ...(packed && { packed }),
   };
   return judgeInRunner(

@@ -71,6 +71,7 @@ const exercises = {
       longerSeed,
       signal,
       packed,
+      ownWork: (await siteIndex()).exercises.find((one) => one.slug === slug)?.ownWork,
     };
     const checked = await computing(async () =>
       checkOwnText(slug, text, () => startWorker("judge"), options),

@@ -1,9 +1,11 @@
-import { mkdir, writeFile } from "node:fs/promises";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, it, vi } from "vitest";
 import { noteProgress } from "../../../../src/judge/study/progress.ts";
 import { untouched } from "../../../../src/judge/study/progress-record.ts";
 import { checkOnce, type CheckFlags } from "../../../../src/judge/commands/learn/check.ts";
+import { coreSteps } from "../../../../src/judge/study/core-steps.ts";
+import { solutionText } from "../../../../src/judge/study/reference-solutions.ts";
 import { stubText } from "../../../../src/judge/study/stubs.ts";
 import { kvServerText } from "../../../tools/projects/kv-server-edits.ts";
 import { folderOfSuite } from "../../../support/folders.ts";
@@ -34,6 +36,26 @@ it("paxoslab check explains a stricter judge to a learner who passed an earlier 
     /that pass still counts\. The judge now requires `parseBallot`.*\n$/,
   );
   await noteProgress("ballots", () => untouched);
+});
+
+it.each(coreSteps.filter((step) => !/^\d/.test(step)))(
+  "paxoslab check of the stub of %s fits on one screen",
+  async (slug) => {
+    const text = await printed(await stubText(slug), `${slug}.ts`);
+    const rows = text.split("\n").reduce((sum, line) => sum + Math.ceil((line.length || 1) / 120), 0);
+    expect([rows <= 40, text.match(/Why it matters/g)?.length], text).toEqual([true, 1]);
+  },
+);
+
+it("paxoslab check writes the failures that it only lists to a page", async () => {
+  const [, page] = /open (.*) in a browser/.exec(await printed(await stub))!;
+  expect(await readFile(page!, "utf8")).toContain("The failing run");
+});
+
+it("paxoslab check names the next step after a pass", async () => {
+  expect(await printed(await solutionText("proposer"), "proposer.ts")).toMatch(
+    /Next: lessons 03 and 04, .* npx paxoslab learn paxos-server\n$/,
+  );
 });
 
 it("paxoslab check explains how to add an unlisted exercise to course.yaml", async () => {

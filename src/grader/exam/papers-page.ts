@@ -25,7 +25,7 @@ function questionHtml(question: Question, number: number, paper: number): string
 function paperHtml(questions: Paper, paper: number, heading: Heading): string {
   const notation = [...new Set(questions.flatMap((question) => question.notation))];
   const pages = [
-    `<p>A question earns one mark if all its boxes are correct. Your explanations do not affect the mark.</p>
+    `<p>All questions are worth the same. Only the boxes are marked, not your explanations.</p>
 ${notation.length === 0 ? "" : `<p><b>Notation.</b> ${notation.join(" ")}</p>`}`,
   ];
   let filled = instructionsHeight;

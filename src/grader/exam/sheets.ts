@@ -34,7 +34,9 @@ svg { display: block; width: 84%; height: auto }
 .student .blank:first-of-type { flex: 2 }
 .key { width: 100%; font-size: 9pt }
 .key tr { break-inside: avoid }
-.key td { text-align: left; vertical-align: top }
+.key thead th { vertical-align: bottom }
+.key th b { white-space: nowrap }
+.key td { min-width: 58pt; text-align: left; vertical-align: top }
 .reasons { font-size: 9pt }
 .reasons section { padding-top: 4pt }
 .reasons h2 { font-size: 10pt }

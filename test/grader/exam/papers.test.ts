@@ -43,6 +43,15 @@ test("every page of a paper has the heading, its number, and blanks that identif
   expect(pages[0]).toContain("plain number");
 });
 
+test("the key suggests a mark for each box, so that every question is worth four", () => {
+  const paper = drawPapers(["crash", "adopt"], () => createRandom(1)).next().value;
+  const key = keyPage([paper], { title: "CS 425", date: undefined }, "0.4.0", "--seed hidden");
+  const [, answers = "", reasons = ""] = key.split('<div class="sheet">');
+  for (const page of [answers, reasons])
+    expect(page.match(/\d marks? per box/g)).toEqual(["2 marks per box", "1 mark per box"]);
+  expect(answers).toContain("8 for the paper");
+});
+
 test("the key has a reason for each box, and the seed only on its first page", () => {
   const paper = drawPapers(["crash", "reading"], () => createRandom(1)).next().value;
   const key = keyPage([paper], { title: "CS 425", date: undefined }, "0.4.0", "--seed hidden");

@@ -37,12 +37,28 @@ function monthNames(): ReadonlyMap<string, readonly number[]> {
  *
  * @param clock the time of day that has been read, such as `23:59:59`.
  * @param zone looks up the IANA name or the offset of the time zone in which it has been read.
+ * @param zonePart the part of the text in which a zone would be named.
  */
-export function findUnknownWord(text: string, clock: string, zone: () => string): string | undefined {
+export function findUnknownWord(
+  text: string,
+  clock: string,
+  zone: () => string,
+  zonePart: string,
+): string | undefined {
+  const zones = wordsOf(zonePart).filter(looksLikeZone);
+  const isKnown = (word: string): boolean => isPartOfDate(word) && !zones.includes(word);
   // In German, "am" precedes a date.
   const rest = text.replace(/^am /i, "").replace(namesOfClock[clock.slice(0, 5)] ?? "", " ");
-  if (wordsOf(rest).every(isPartOfDate)) return undefined;
-  return wordsOf(rest.replaceAll(namesOfZone(zone(), bothSeasons), " ")).find((word) => !isPartOfDate(word));
+  if (wordsOf(rest).every(isKnown)) return undefined;
+  return wordsOf(rest.replaceAll(namesOfZone(zone(), bothSeasons), " ")).find((word) => !isKnown(word));
+}
+
+/** Many abbreviations of zones and places, such as PET or LA, are also a weekday or a connecting word in some language. */
+function looksLikeZone(written: string): boolean {
+  const word = written.toLowerCase();
+  const harmless = `${connectingWords} at mon tue wed thu fri sat sun`.split(" ");
+  const isAbbreviation = /^[A-Z]{1,3}$/.test(written) || /^[a-z]{1,2}t$/.test(word);
+  return isAbbreviation && !harmless.includes(word) && monthsByWord(word).length === 0;
 }
 
 /** Finds a name that the zone has only in the other season, such as EDT in December. */

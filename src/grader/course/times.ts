@@ -62,13 +62,14 @@ function readTime(text: string, { zone: defaultZone, ofDay, order = null }: Pars
   const [abbreviation] = (/^[+-]/.test(offset) && /\b(?![AP]M\b)[A-Z]{2,5}(?=\W*$)/.exec(rest)) || [];
   const words = abbreviation === undefined ? rest : rest.slice(0, rest.lastIndexOf(abbreviation));
   const zoneName = (): string => nameOfZone(zone || defaultZone);
-  const word = findUnknownWord(words, time, zoneName);
+  const word = findUnknownWord(words, time, zoneName, whereZoneGoes(plain, clock?.written));
   return {
     moment: (ofDay === "23:59:59" ? Math.max : Math.min)(...moments),
     // A misspelt zone is reported whole.
     unknownWord: word && (nameAtEnd.exec(rest)?.[1] ?? word),
     contradiction:
       clock?.contradiction ??
+      doubtAboutOffset(offset, plain) ??
       (written.length === 0 ? `${zone} is not at ${offset} on that day` : undefined) ??
       findContradiction({
         date: day.date,
@@ -79,6 +80,20 @@ function readTime(text: string, { zone: defaultZone, ofDay, order = null }: Pars
         zoneName,
       }),
   };
+}
+
+/** The text in which people name a zone: directly after the time of day, and at the end. */
+function whereZoneGoes(text: string, clock: string | undefined): string {
+  const parts = clock === undefined ? [text] : text.split(clock);
+  return `${parts[1]?.split(/\d/)[0] ?? ""} ${parts.join("0").split(/\d/).at(-1)}`;
+}
+
+/** @param plain the text before the offset. */
+function doubtAboutOffset(offset: string, plain: string): string | undefined {
+  const [short] = /(?<=\s)[+-]\d:\d\d$/.exec(plain) ?? [];
+  if (short !== undefined) return `${short} could be an offset or a time of day`;
+  const hours = /^[+-]/.test(offset) ? minutesOf(offset) / 60 : 0;
+  return hours < -12 || hours > 14 ? `no time zone is at ${offset}` : undefined;
 }
 
 /** The minutes by which an offset such as `+05:30` or `Z` is ahead of UTC. */
@@ -128,11 +143,13 @@ export const zoneOf = (text: string): string => withoutZone(text).zone;
 const offsetAtEnd =
   /(?:(?<=\d)|\s)(?:Z|\(?(?:UTC|GMT)\)?)$|(?:(?<=:\d\d(?:\.\d+)?)|\s)(?:UTC|GMT)?([+-])(\d\d):?(\d\d)$/i;
 const shortOffsetAtEnd = / \(?(?:UTC|GMT)([+-])(\d\d?)(?::(\d\d))?\)?$/i;
+/** Only in capitals, because "ut" is Tuesday in Slovak. */
+const universalTime = /(?<=[\d (])UT(?=(?:[+-][\d:]+)?\)?$)/;
 const nameAtEnd = / ?[ ([]([a-z]+(?:\/[\w+-]+)+)[)\]]?$/i;
 
 /** Splits the zone from a time or from the header of a column of times. */
 export function withoutZone(text: string): { readonly plain: string; readonly zone: string } {
-  const whole = text.replaceAll(/\s+/g, " ").trim();
+  const whole = text.replaceAll(/\s+/g, " ").trim().replace(universalTime, "UTC");
   const named = nameAtEnd.exec(whole);
   if (named !== null && IANAZone.create(named[1]!).isValid)
     return { plain: whole.slice(0, named.index), zone: named[1]! };
@@ -166,15 +183,13 @@ function timeOfDay(
     half === "a" ? Number(hour) > 12 : Number(hour) === 0 && (dotted ?? plain) !== undefined && half === "p";
   // In German, "am" precedes a date, which matters only at 12.
   const mayBeGerman = hour === "12" && /^ \d+\./.test(text.split(written)[1]!) && written.endsWith("am");
-  return {
-    written,
-    time: `${pad(hours)}:${minute}:${second}`,
-    contradiction: isOtherHalf
-      ? `${hour}:${minute} is ${half === "a" ? "after" : "before"} noon, but is marked as ${half}.m.`
-      : mayBeGerman
-        ? '"am" could mean after midnight, or be the German word'
-        : undefined,
-  };
+  const contradiction = [
+    half !== null && Number(hour) > 23 && `${hour}:${minute} is not a time of day`,
+    isOtherHalf &&
+      `${hour}:${minute} is ${half === "a" ? "after" : "before"} noon, but is marked as ${half}.m.`,
+    mayBeGerman && '"am" could mean after midnight, or be the German word',
+  ].find((reason) => reason !== false);
+  return { written, time: `${pad(hours)}:${minute}:${second}`, contradiction };
 }
 
 interface Day {

@@ -178,7 +178,7 @@ const time = String.raw`\d{4}-\d\d-\d\d(?:[ T_-]\d\d[-:.h_]?\d\d(?:[-:._]?\d\d)?
 /** `Homework 1_arao_attempt_2026-12-01-10-00-00_acceptor.ts` */
 const blackboard = new RegExp(`^(?<student>.+)_attempt_(?<time>${time})(?:[_.](?<file>.*))?$`, "i");
 
-/** `asha_2026-12-01-10-00-00`, `asha_attempt_2026-12-01T10:00:00`. */
+/** `asha_2026-12-01-10-00-00`, `asha_attempt_2026-12-01T10:00:00`, `Asha Rao 2026-12-01 10-00 PM acceptor`. */
 const timedName = new RegExp(
   `^(?<student>.+?)(?:[ _-]attempt)?[ _-](?<time>${time})(?:[ _-](?<file>.*))?$`,
   "i",
@@ -242,12 +242,13 @@ function fromPlatform(name: string): Owner | null {
   const inBlackboard = blackboard.exec(name)?.groups;
   const withTime = inBlackboard ?? timedName.exec(withoutExtension(name))?.groups;
   if (!withTime) return null;
+  const at = toIsoTime(withTime["time"]!);
   return {
     student: withTime["student"]!,
     attempt: withTime["time"]!.replaceAll(/\D/g, ""),
     isFromPlatform: true,
     ...(inBlackboard && { isAfterAssignment: true }),
-    handedIn: { at: toIsoTime(withTime["time"]!) },
+    handedIn: { at: inBlackboard ? at : withQualifier(at, withTime["file"] ?? "") },
   };
 }
 
@@ -271,6 +272,16 @@ function fromPerson(name: string, path: string): Owner {
 function toIsoTime(name: string): string {
   const [, day, hour, minute, second = "00"] = /^(.{10})(?:.(\d\d)\D?(\d\d)\D?(\d\d)?)?/.exec(name)!;
   return hour === undefined ? day! : `${day}T${hour}:${minute}:${second}${/z$/i.test(name) ? "Z" : ""}`;
+}
+
+/** Words that change the meaning of the time before them: `PM`, and a zone such as `UTC`, `EST` or `+0530`. */
+const qualifier =
+  /^(?:(?:[AP]M|[ap]m|(?:UTC|GMT)(?:[+-]\d+)?|[A-Z]{1,2}T|[A-Z]{2}[SD]T|\+\d{4})(?:[ _-]|$))+/;
+
+/** @param rest the part of a file's name that follows the time. */
+function withQualifier(at: string, rest: string): string {
+  const [words = ""] = (at.includes("T") && qualifier.exec(rest)) || [];
+  return `${at} ${words.replaceAll(/_|-(?!\d)/g, " ")}`.trim();
 }
 
 /** The number that platforms add to the name of a file when it is submitted again. */

@@ -81,6 +81,10 @@ describe("the submission time", () => {
     ["asha_attempt_2026-12-01T10:05:09Z", "2026-12-01T10:05:09Z"],
     ["asha 2026-12-01 10h05", "2026-12-01T10:05:00"],
     ["asha_2026-12-01", "2026-12-01"],
+    ["Asha Rao 2026-12-01 10-05 PM acceptor.ts", "2026-12-01T10:05:00 PM"],
+    ["Asha Rao 2026-12-01 10-05 UTC-4 acceptor.ts", "2026-12-01T10:05:00 UTC-4"],
+    ["asha_2026-12-01_10-05_pm_EST_acceptor.ts", "2026-12-01T10:05:00 pm EST"],
+    ["Asha Rao 2026-12-01 10-05 HW1 acceptor.ts", "2026-12-01T10:05:00"],
   ])("is read from the file name %s", (name, at) => {
     expect(ownerOf(name).handedIn).toEqual({ at });
   });

@@ -35,6 +35,11 @@ describe("parseTimestamp", () => {
     "2026-12-02 04:40 IST +05:30",
     "2026-12-02 04:40 GMT+5:30",
     "2026-12-01 19:10 (UTC-4)",
+    "2026-12-02 00:10 UT+1",
+    "ut 1. 12. 2026 23:10",
+    "23:10 TUE 1 DEC 2026",
+    "1 DE DICIEMBRE DE 2026, 23:10",
+    "1.12.2026 23:10 (Di)",
     // Excel's number of that minute.
     "46357.965278",
   ])("parses %s", (text) => {
@@ -45,6 +50,17 @@ describe("parseTimestamp", () => {
     ["1/12/2026 10:00", "which is ambiguous"],
     ["2026-02-30", "which is not a valid date"],
     ["2026-12-01 25:10", "which is not a valid time"],
+    ["2026-12-01 25:00 PM", "which is not a valid time"],
+    ["2026-12-01 24:00 PM", "which is not a valid time"],
+    ["2026-12-01 午後 25:00", "which is not a valid time"],
+    ["2026-12-01 -23:59", "which is not a valid offset"],
+    ["2026-12-01 23:59 UTC+15", "which is not a valid offset"],
+    ["1 December 2026 +5:30", "which ends in an offset or a time of day"],
+    ["1 December 2026 23:59 ut", "where ut is Tuesday, or Universal Time"],
+    ["4 December 2026 23:59 PET", "where PET is Friday, or the time of Peru"],
+    ["23:59 PET, 4 December 2026", "where PET is Friday, or the time of Peru"],
+    ["5 December 2026 23:59 SA time", "where SA is Saturday, or South Africa"],
+    ["1 December 2026 LA time", "where LA is a Romanian word, or Los Angeles"],
     ["mar, 1 dic 2026", "where mar is Tuesday, or March"],
     ["yes", "which is a word"],
     ["4711", "which is a number"],
@@ -73,6 +89,11 @@ describe("parseTimestamp", () => {
     const plain = parseTimestamp("2026-12-01 23:59", { ...utc, zone });
     expect(plain).not.toBeNull();
     expect(parseTimestamp(`2026-12-01 23:59 ${word}`, { ...utc, zone })).toBe(plain);
+  });
+
+  it("reads UT as UTC, whatever the course's time zone", () => {
+    const inKolkata = { ...utc, zone: "Asia/Kolkata" };
+    expect(parseTimestamp("1 December 2026 23:59 UT", inKolkata)).toBe(Date.UTC(2026, 11, 1, 23, 59));
   });
 
   it("uses the course's time zone unless the string has an offset", () => {

@@ -18,6 +18,7 @@ export async function leftoversOf(
   return unused.map((file) => ({
     ...classify(file, results.get(file.text), attempts),
     ...(file.sha256 !== undefined && { sha256: file.sha256 }),
+    ...(file.isAttachment && { isAttachment: true }),
   }));
 }
 

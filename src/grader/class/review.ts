@@ -1,5 +1,5 @@
 /** Decides which grades the instructor has to review. The course's rules, if any, must have been applied to them. */
-import type { Verdict } from "../../judge/core/index.ts";
+import { catalogued, type Outcome, type Verdict } from "../../judge/core/index.ts";
 import { attemptsOf } from "./attempts.ts";
 import { marksOf, roundPoints } from "./grades.ts";
 import type { Attempt, ClassReport, Grade } from "./schema.ts";
@@ -14,12 +14,13 @@ function hasLostPoints(grade: Grade): boolean {
   return roundPoints(changes.reduce((sum, { points }) => sum + Math.min(0, points), judged)) < of;
 }
 
-/** Any leftover could explain lost points. A rival or a draft casts doubt on full points too. */
+/** Any leftover but an attachment could explain lost points. A rival or a draft casts doubt on full points too. */
 export function hasOpenLeftovers(grade: Grade): boolean {
   const { leftovers = [], result } = grade;
   if (!isOpenToReview(grade)) return false;
-  return leftovers.some(({ kind, name, isCommon }) => {
+  return leftovers.some(({ kind, name, isCommon, isAttachment }) => {
     if (kind === "rival" || kind === "draft") return true;
+    if (isAttachment) return false;
     const isListedAlready = result.kind === "not readable" && result.sentence.includes(name);
     return kind !== "version" && !isCommon && !isListedAlready && hasLostPoints(grade);
   });
@@ -77,6 +78,45 @@ function namesForbiddenGlobal(sentence: string): boolean {
   return (
     sentence.includes("is not available in an exercise") || missing in globalThis || missing === "require"
   );
+}
+
+/** The exception or endless loop that has failed most checks, unless the solution is listed for another problem with its verdict. */
+export function whyCrashed(grade: Grade): string | undefined {
+  if ((whyUnchecked(grade) ?? whyRefused(grade)) !== undefined) return undefined;
+  const [reason] = relevantAttempts(grade).flatMap(({ result, doubt, isStub }) =>
+    result.kind === "judged" && doubt === undefined && !isStub ? (decisiveCrashIn(result.verdict) ?? []) : [],
+  );
+  return reason;
+}
+
+function decisiveCrashIn({ exercise, cases }: Verdict): string | null {
+  const { isProject } = catalogued(exercise);
+  // A project's failed stage also costs all the stages after it.
+  const skipped = isProject ? cases.filter(({ outcome }) => outcome.kind === "not run").length : 0;
+  const crashes = cases.flatMap(({ outcome }) => crashIn(outcome) ?? []);
+  const same = [...Map.groupBy(crashes, ({ cause }) => cause).values()].find(
+    ({ length }) => length + skipped > cases.length / 2,
+  );
+  if (same === undefined) return null;
+  const [plainest] = same.map(({ sentence }) => sentence).sort((a, b) => a.length - b.length);
+  return `In ${same.length + skipped} of ${cases.length} ${isProject ? "stages" : "checks"}: ${plainest}`;
+}
+
+/** What a stub, or a student, throws in place of code that is still to be written. */
+const placeholder = /^(?!TypeError).*(?:\bto ?do\b|implement|not (?:yet|written|done)|\bstub\b|your code)/i;
+
+/** A verdict records an exception only in its sentence. The `cause` is equal for crashes that one slip explains. */
+function crashIn(outcome: Outcome): { readonly cause: string; readonly sentence: string } | null {
+  if (outcome.kind === "passed" || outcome.kind === "not run") return null;
+  const { sentence } = outcome.kind === "failed" ? outcome.finding : outcome.fault;
+  // An endless loop that allocates memory ends the solution's process before it times out.
+  const isStopped =
+    outcome.kind === "misbehaved" && ["takes too long", "is gone"].includes(outcome.fault.kind);
+  if (isStopped || sentence.endsWith("Is there an endless loop?")) return { cause: "loop", sentence };
+  const [, error] = / (?:throws:|threw) (.+?)(?: \(.*line \d+\))?$/.exec(sentence) ?? [];
+  if (error === undefined || placeholder.test(error)) return null;
+  // One forgotten import can leave several names undefined.
+  return { cause: error.startsWith("ReferenceError") ? "undefined name" : error, sentence };
 }
 
 /** The errors with which the grader has failed on a grade, unless its points no longer depend on a verdict. */

@@ -139,6 +139,8 @@ const leftover = object({
   points: v.exactOptional(v.number()),
   /** Most of the class has handed in a file of this name beside their solutions. */
   isCommon: v.exactOptional(v.literal(true)),
+  /** A document or a picture that was handed in together with the solution. */
+  isAttachment: v.exactOptional(v.literal(true)),
 });
 
 const grade = object({

@@ -1,7 +1,14 @@
 /** Finds the grades that the instructor must review. Most are settled by an entry under `adjust` in the course file. */
 import { isMarked, leftoversText, marksOf, pointsText, roundPoints } from "../class/grades.ts";
 import { openForeignGrades } from "../class/foreign-grades.ts";
-import { failuresOf, hasOpenLeftovers, isOpenToReview, whyRefused, whyUnchecked } from "../class/review.ts";
+import {
+  failuresOf,
+  hasOpenLeftovers,
+  isOpenToReview,
+  whyCrashed,
+  whyRefused,
+  whyUnchecked,
+} from "../class/review.ts";
 import type { Grade } from "../class/schema.ts";
 import type { Course } from "./course.ts";
 import type { Doubt, InputPaths } from "./doubts.ts";
@@ -38,6 +45,10 @@ export function doubtsAboutGrades(grades: readonly Grade[], paths: InputPaths): 
     ...list(
       "These submissions have lost points because they use something that the sandbox forbids. Correct the files and grade again",
       whyRefused,
+    ),
+    ...list(
+      "These submissions fail most checks because of one exception or endless loop, which may be a mere slip. Correct the files and grade again",
+      whyCrashed,
     ),
     ...list("These submissions are the unchanged stub. Replace the files and grade again", (grade) =>
       grade.isStub ? `${gradedText(grade)}.` : undefined,

@@ -100,7 +100,9 @@ function formatOtherThanText(bytes: Uint8Array): string | null {
   return archiveFormat(bytes)?.name ?? null;
 }
 
-const kinds: readonly (readonly [endings: string, name: string])[] = [
+type Kinds = readonly (readonly [endings: string, name: string])[];
+
+const documents: Kinds = [
   ["doc docx docm", "a Word document"],
   ["rtf rtfd", "a rich text document (RTF)"],
   ["odt", "an OpenDocument text"],
@@ -109,13 +111,24 @@ const kinds: readonly (readonly [endings: string, name: string])[] = [
   ["xls xlsx csv ods numbers", "a spreadsheet"],
   ["ppt pptx odp key", "a presentation"],
   ["png jpg jpeg gif heic webp bmp tif tiff svg", "a picture"],
+  ["mp3 m4a wav mp4 mov webm", "a recording"],
+];
+
+/** These may lead to a solution elsewhere. */
+const pointers: Kinds = [
   ["gdoc gslides gsheet", "a link to Google Drive"],
   ["lnk url webloc desktop", "a link"],
   ["html htm", "a web page without a program"],
 ];
 
 /** Describes a file's type from its extension, or returns null if the extension is unknown. */
-export function describeByExtension(path: string): string | null {
+export const describeByExtension = (path: string): string | null =>
+  kindAmong([...documents, ...pointers], path);
+
+/** Whether the extension is that of a file for people to read, watch or hear. */
+export const isDocument = (path: string): boolean => kindAmong(documents, path) !== null;
+
+function kindAmong(kinds: Kinds, path: string): string | null {
   const extension = extname(path).slice(1).toLowerCase();
   return kinds.find(([endings]) => endings.split(" ").includes(extension))?.[1] ?? null;
 }

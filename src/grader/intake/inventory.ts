@@ -7,7 +7,15 @@ import { isDeepStrictEqual } from "node:util";
 import { catalogue, loadExercise } from "../../judge/core/index.ts";
 import type { SubmissionTime } from "../class/schema.ts";
 import { declaresExports } from "../../judge/submission/source-text.ts";
-import { asUnreadable, isSkipped, maxSourceBytes, textOf, type Entry, type Text } from "./entry.ts";
+import {
+  asUnreadable,
+  isDocument,
+  isSkipped,
+  maxSourceBytes,
+  textOf,
+  type Entry,
+  type Text,
+} from "./entry.ts";
 import { isNotebook, isWebPage, solutionNameOf } from "./naming.ts";
 import { readNotebook, solutionInNotebooks } from "./notebook.ts";
 import { isPlainPath } from "./pick.ts";
@@ -28,6 +36,8 @@ export interface InventoryFile {
 export interface UnusedFile extends Pick<InventoryFile, "path" | "when" | "sha256"> {
   /** Its program, if it could be the solution. */
   readonly text: string | undefined;
+  /** Whether it is a document that came with the solution. */
+  readonly isAttachment?: boolean;
 }
 
 /** Further files are not opened, and are accounted for by their names alone. */
@@ -105,7 +115,10 @@ export function unusedFiles(
   used: readonly Omit<UnusedFile, "path">[],
   slugs: readonly string[],
 ): readonly UnusedFile[] {
-  const isUnused = ({ path, when, solutions, isLesson, solvedBeside }: InventoryFile): boolean => {
+  const isBesideSolution = ({ when, solvedBeside }: InventoryFile): boolean =>
+    solvedBeside?.includes(slug) || used.some((program) => isDeepStrictEqual(program.when, when));
+  const isUnused = (file: InventoryFile): boolean => {
+    const { path, when, solutions, isLesson } = file;
     const text = solutions.get(slug);
     if (text !== undefined) return !used.some((program) => isDeepStrictEqual(program, { text, when }));
     const named = solutionNameOf(path.replace(testSuffix, ""))?.exercise ?? slug;
@@ -114,11 +127,16 @@ export function unusedFiles(
     // A file with another purpose matters only if its attempt lacks the solution, for which it may have been meant.
     const hasOtherPurpose =
       named !== slug || solutions.size > 0 || isLesson === true || testSuffix.test(path);
-    const isSolved =
-      solvedBeside?.includes(slug) || used.some((program) => isDeepStrictEqual(program.when, when));
-    return !(hasOtherPurpose && isSolved);
+    return !(hasOtherPurpose && isBesideSolution(file));
   };
-  return files.filter(isUnused).map(({ solutions, ...file }) => ({ ...file, text: solutions.get(slug) }));
+  const unused = files.filter(isUnused).map((file): UnusedFile => {
+    const { path, when, sha256, solutions } = file;
+    const text = solutions.get(slug);
+    const isAttachment = text === undefined && isDocument(path) && isBesideSolution(file);
+    return { path, when, sha256, text, isAttachment };
+  });
+  // Two downloads may both have a file.
+  return [...new Map(unused.map((file) => [JSON.stringify(file), file])).values()];
 }
 
 const testSuffix = /\.(?:test|spec)(?=\.\w+$)/i;

@@ -133,7 +133,7 @@ function filesOf(homework: Homework, submission: Submission, isTidied: boolean):
   const [[name, program], slug] = [programs.pop()!, homework.exercises.at(-1)!];
   const worse = `${programWith(Math.floor(points.at(-1)! / 2), serial)}// An earlier version.`;
   const cluttered: Record<Clutter, Texts> = {
-    "stray file": { [name]: program, "notes.pdf": "%PDF-1.7" },
+    "stray file": { [name]: program, "notes.md": "# Notes" },
     "misnamed file": { [["part2.txt", name.slice(1), `${slug}.test.ts`, "lease.ts"][serial % 4]!]: program },
     "better rival": { [name]: worse, [`${slug}_fixed.ts`]: program },
     "worse rival": { [name]: program, [`${slug}-v2.ts`]: worse },

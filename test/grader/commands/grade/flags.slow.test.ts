@@ -3,8 +3,10 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { grade } from "../../../../src/grader/commands/grade/run.ts";
+import { folderOfTest } from "../../../support/folders.ts";
 import { writeFiles } from "../../fixtures.ts";
 import { oneHomework, right, stub } from "./one-homework.ts";
+import { captureTerminal } from "./terminal.ts";
 
 const confirmed = (student: string, change = "points: 0") =>
   `adjust: [{ student: ${student}, exercise: ballots, ${change}, because: reviewed }]`;
@@ -30,8 +32,57 @@ describe("a submission", () => {
     expect(settled.points()).toEqual(open.points());
   });
 
-  it("is not flagged for a misspelt name, which would fail anywhere", async () => {
+  it("is not flagged for a misspelt name that fails only a few checks", async () => {
     expect(await (await oneHomework({ [onTime]: using("nxet()") })).grade()).toBe(0);
+  });
+});
+
+describe("one slip that fails most checks", () => {
+  const solutionOf = (slug: string) =>
+    readFileSync(new URL(`../../../../solutions/${slug}/${slug}.ts`, import.meta.url), "utf8");
+  const withoutImport = (slug: string, name: string) => solutionOf(slug).replace(`${name},`, "");
+  const choosingBallots = (code: string) =>
+    solutionOf("proposer").replace("const ballot = nextBallot", `${code}; $&`);
+
+  async function gradeOne(slug: string, text: string) {
+    const [folder, said] = [folderOfTest(), captureTerminal()];
+    const [submissions, out] = [join(folder, "submissions"), join(folder, "report.json")];
+    await writeFiles(submissions, { [`Asha/${slug}.ts`]: text });
+    const flags = { format: "json", exercise: [slug], allowWeakIsolation: true, jobs: 1, out } as const;
+    return { code: await grade([submissions], flags), said, folder, report: out };
+  }
+
+  it.each([
+    [
+      "a forgotten import",
+      "proposer",
+      withoutImport("proposer", "nextBallot"),
+      /In \d+ of 16 checks: .*nextBallot'? is not defined/,
+    ],
+    ["an endless loop", "proposer", choosingBallots("for (;;)"), /In \d+ of 16 checks: .*endless loop/],
+    [
+      "a forgotten import in a project",
+      "kv-server",
+      withoutImport("kv-server", "unchanged"),
+      /In 4 of 4 stages: .*is not defined/,
+    ],
+  ])(
+    "is flagged if it is %s, also in a stored report, until it is confirmed",
+    async (_, slug, text, reason) => {
+      const { code, said, folder, report } = await gradeOne(slug, text);
+      expect(code).toBe(5);
+      expect(said()).toMatch(reason);
+      const [line] = /- { student.*/.exec(said())!;
+      const stored = { from: true, format: "csv", out: join(folder, "grades.csv") } as const;
+      expect(await grade([report], stored)).toBe(5);
+      await writeFiles(folder, { "course.yaml": `adjust:\n${line}` });
+      expect(await grade([report], { ...stored, course: join(folder, "course.yaml") })).toBe(0);
+    },
+  );
+
+  it("is not flagged if it marks code that is still to be written", async () => {
+    const { code } = await gradeOne("proposer", choosingBallots('throw new Error("Not implemented")'));
+    expect(code).toBe(0);
   });
 });
 

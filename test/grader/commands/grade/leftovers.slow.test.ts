@@ -80,6 +80,9 @@ it.each<[string, Files, number]>([
   ["learner_fixed.ts (the checks give it 13", { "learner.ts": half, "learner_fixed.ts": full }, 15],
   ["learner.ts (the checks give it 6.5", { "learner.ts": half, "learner-v2.ts": full }, 20],
   ["b/learner.ts (the checks give it 13", { "a/learner.ts": half, "b/learner.ts": full }, 15],
+  ["answers.pdf", { "answers.pdf": "%PDF-" }, 10],
+  ["learner.pdf (the checks", { "learner.ts": half, "learner.pdf": full }, 15],
+  ["fixed.gdoc", { "learner.ts": half, "fixed.gdoc": "{}" }, 15],
   ["fixed.rar", { "learner.ts": half, "fixed.rar": "Rar!" }, 15],
 ])(
   "semester flags the ungraded file %s until the course file confirms the grade",
@@ -96,7 +99,7 @@ it.each<[string, Files, number]>([
 
 it.each<[string, Files, number]>([
   ["an exercise that was skipped", {}, 10],
-  ["a stray file beside full points", { "learner.ts": full, "notes.pdf": "%PDF-" }, 20],
+  ["a stray file beside full points", { "learner.ts": full, "notes.txt": "Notes." }, 20],
   ["boilerplate", { "learner.ts": half, ".DS_Store": "x", "learner.test.ts": "x", "quorum.ts": "x" }, 15],
   ["two solutions with equal points", { "a/learner.ts": half, "b/learner.ts": `${half};` }, 15],
   ["a lesson", { "learner.ts": half, "duels.ipynb": await readFile(lesson) }, 15],
@@ -124,6 +127,24 @@ it("semester flags a later attempt that has a test file but no solution", async 
   expect(await total()).toEqual([5, 5]);
 });
 
+it.each(["answers.pdf", "learner.docx", "Screenshot.PNG"])(
+  "semester lists %s beside a solution without a flag",
+  async (name) => {
+    await submit({ "learner.ts": half, [name]: "\0" });
+    expect(await total()).toEqual([0, 15]);
+    expect(await read("grades/hw1/pages/Asha-Rao.html")).toContain(`Not taken into account: ${name}`);
+  },
+);
+
+it("semester flags a later attempt that has only a document", async () => {
+  await judge({
+    "arao_2026-10-09/acceptor.ts": acceptor,
+    "arao_2026-10-09/learner.ts": half,
+    "arao_2026-10-10/fixed.docx": "\0",
+  });
+  expect(await total()).toEqual([5, 15]);
+});
+
 it("renaming an alternative solution to the expected name clears its warning without a penalty", async () => {
   await submit({ "learner.ts": half, "learner_fixed.ts": full });
   expect(await total()).toEqual([5, 15]);
@@ -142,7 +163,7 @@ it("the JUnit report lists ungraded files", async () => {
 });
 
 it("a bonus does not clear the warning about an ungraded file", async () => {
-  await submit({ "learner.ts": half, "notes.pdf": "%PDF-" });
+  await submit({ "learner.ts": half, "notes.txt": "Notes." });
   await writeFiles(folder, {
     "course.yaml": `${rules}adjust: [{ student: arao, exercise: learner, bonus: 5, because: talk }]`,
   });

@@ -1,8 +1,9 @@
-import { basename, dirname, join } from "node:path";
+import { basename } from "node:path";
 import { loadExercise } from "../../judge/core/index.ts";
 import { version } from "../../platform/runtime/index.ts";
 import type { Graders, Submission } from "../graders.ts";
 import { findSubmissions, type IntakeOptions } from "../intake/class.ts";
+import { downloadOf } from "../intake/downloads.ts";
 import { claimedPoints, otherExerciseText } from "../intake/hand-in.ts";
 import type { StudentSubmission } from "../intake/items.ts";
 import { isNamedByPlatform } from "../intake/naming.ts";
@@ -95,8 +96,7 @@ export async function gradeClass(options: ClassOptions): Promise<ClassReport> {
 /**
  * The folder or archive that contains a student's submission. Different sources may be different homework assignments.
  */
-const sourceOf = ({ parts: [part] }: StudentSubmission): string =>
-  part!.within === undefined ? dirname(part!.path) : join(part!.path, dirname(part!.within));
+const sourceOf = ({ parts: [part] }: StudentSubmission): string => downloadOf(part!);
 
 /** Gives each student one name across the downloads of several homework assignments. */
 function joinSources(

@@ -3,6 +3,7 @@ import { attemptsOf, isHandedIn, withAttempts } from "./attempts.ts";
 import { pointsOf } from "./grades.ts";
 import { identityOfRow, type Directory } from "./matching.ts";
 import { hasForeignNumber, type Account } from "./owners.ts";
+import { parseTimestamp } from "../course/times.ts";
 import { platformOf } from "../intake/naming.ts";
 import type { Member } from "./roster.ts";
 import type { Attempt, Grade } from "./schema.ts";
@@ -87,7 +88,7 @@ export function collectWork(
       row.isOfMoodle && !isRenamed ? "worksheet" : "others",
     );
     const evidence = { grades: own.flatMap(({ grades }) => grades), rows };
-    const found = { ...workOf(member, own, worksheet, others), evidence };
+    const found = { ...workOf(member, own, oldestFirst(worksheet), others), evidence };
     // Do not report a missing file if a submission with an uncertain owner, which is already reported, may be this member's.
     return inDoubt.has(member) ? { ...found, withoutFile: [] } : found;
   });
@@ -103,6 +104,13 @@ export function collectWork(
       .map((account) => withTime(entryOf(account), account.rows.findLast(hasTime))),
     strayRows: tables.filter((row) => hasTime(row) && ownersOf(row).length === 0 && isStray(row)),
   };
+}
+
+/** A submission's time in Moodle only ever grows, so it orders a student's rows from several worksheets. */
+function oldestFirst(rows: readonly Member[]): readonly Member[] {
+  const momentOf = ({ handedInAt }: Member): number =>
+    parseTimestamp(handedInAt!, { zone: "Z", ofDay: "00:00:00" }) ?? 0;
+  return rows.toSorted((a, b) => momentOf(a) - momentOf(b));
 }
 
 function byMember<T>(all: readonly T[], membersOf: (item: T) => readonly Member[]): ReadonlyMap<Member, T[]> {

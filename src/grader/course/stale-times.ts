@@ -68,9 +68,10 @@ const texts = {
 
 function stalePart(then: TimedFiles, now: TimedFiles): "time" | "file" | null {
   if (then.table !== now.table) return null;
-  const hasOtherFile = Object.entries(now.files).some(
-    ([slug, digest]) => (then.files[slug] ?? digest) !== digest && !then.leftovers?.includes(digest),
+  const changed = Object.entries(now.files).filter(
+    ([slug, digest]) => (then.files[slug] ?? digest) !== digest,
   );
-  if (then.at === now.at) return hasOtherFile ? "time" : null;
-  return !hasOtherFile && now.table === worksheet ? "file" : null;
+  if (then.at === now.at)
+    return changed.some(([, digest]) => !then.leftovers?.includes(digest)) ? "time" : null;
+  return changed.length === 0 && now.table === worksheet ? "file" : null;
 }

@@ -111,6 +111,7 @@ function asEntry(archive: string | Buffer, entry: ZipEntry, path: string): Entry
   return {
     path,
     kind: zipKindOf(entry),
+    modified: entry.getLastModDate().getTime(),
     read: async (maxBytes) => {
       if (entry.isEncrypted()) throw new IntakeProblem(`${path} is encrypted.`);
       return withZip(archive, async (zip) => firstBytes(await zip.openReadStreamPromise(entry), maxBytes));

@@ -3,6 +3,7 @@ import { stat } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { notFoundMessage } from "../../platform/files/index.ts";
 import type { Part } from "./contents.ts";
+import { withCopies } from "./downloads.ts";
 import { isSkipped } from "./entry.ts";
 import {
   groupByStudent,
@@ -68,7 +69,7 @@ export async function findSubmissions(
     parts.push(...found.parts);
     leftOut.push(...found.leftOut);
   }
-  return { submissions: groupByStudent(parts), leftOut };
+  return { submissions: groupByStudent(await withCopies(parts)), leftOut };
 }
 
 interface Split {

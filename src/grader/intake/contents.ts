@@ -16,6 +16,18 @@ export interface Part {
   /** The student, if the platform's metadata names them. */
   readonly student?: string;
   readonly email?: string;
+  /** Set if its download is one of several numbered copies. */
+  readonly copy?: Copy;
+}
+
+/** One of several downloads whose names differ only in the number that a browser adds. */
+export interface Copy {
+  /** The path without such numbers. */
+  readonly series: string;
+  /** 0 for the download without a number. */
+  readonly number: number;
+  /** When it was made, in milliseconds. */
+  readonly modified: number;
 }
 
 /** Larger than for programs, since a notebook contains text and may contain images. */

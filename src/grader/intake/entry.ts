@@ -10,6 +10,8 @@ export interface Entry {
   /** Relative to the root of the folder or archive, with `/` as separator. */
   readonly path: string;
   readonly kind: "file" | "link" | "other";
+  /** In a zip file, when the file was last changed, in milliseconds. */
+  readonly modified?: number;
   /** Returns up to `maxBytes` + 1 bytes; the additional byte shows that the file is too large. */
   read(maxBytes: number): Promise<Uint8Array>;
 }

@@ -4,6 +4,7 @@ import { basename, join } from "node:path";
 import { loadExercise } from "../../judge/core/index.ts";
 import { declaresExports } from "../../judge/submission/source-text.ts";
 import { contentsOf, type Part, unpackedName } from "./contents.ts";
+import { isLaterCopy } from "./downloads.ts";
 import { IntakeProblem, isSkipped } from "./entry.ts";
 import {
   isArchive,
@@ -134,14 +135,16 @@ type OwnedPart = Pick<Owner, "exercise"> & { readonly part: Part };
 
 /**
  * Splits the files under one student name into submissions. `Asha acceptor.ts` and `Asha learner.ts` form one submission, but
- * a second `Asha acceptor.ts` starts another, because it may be from a different Asha.
+ * a second `Asha acceptor.ts` starts another, because it may be from a different Asha, unless it comes from a later download.
  */
 function splitSubmissions(owned: readonly OwnedPart[]): readonly (readonly Part[])[] {
   const found: OwnedPart[][] = [];
   for (const candidate of owned) {
-    const isOther = ({ exercise }: OwnedPart): boolean =>
-      exercise !== undefined && candidate.exercise !== undefined && exercise !== candidate.exercise;
-    const compatible = found.find((group) => group.every(isOther));
+    const isCompatible = ({ exercise, part: { copy } }: OwnedPart): boolean =>
+      (exercise !== undefined && candidate.exercise !== undefined && exercise !== candidate.exercise) ||
+      isLaterCopy(copy, candidate.part.copy) ||
+      isLaterCopy(candidate.part.copy, copy);
+    const compatible = found.find((group) => group.every(isCompatible));
     if (compatible === undefined) found.push([candidate]);
     else compatible.push(candidate);
   }

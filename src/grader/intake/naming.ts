@@ -209,6 +209,12 @@ export function platformOf(name: string): Platform | null {
   return canvas.test(name) || canvasAnonymous.test(name) ? "canvas" : null;
 }
 
+/** The number that Canvas has given to an uploaded file; null for any other name. */
+export function canvasUploadOf(name: string): number | null {
+  const upload = (canvasAnonymous.exec(name) ?? canvas.exec(name))?.groups?.["attempt"];
+  return upload === undefined || platformOf(name) !== "canvas" ? null : Number(upload);
+}
+
 export function ownerOf(path: string): Owner {
   const name = basename(resolve(path));
   return fromPlatform(name) ?? fromPerson(name, resolve(path));

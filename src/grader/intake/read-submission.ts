@@ -1,6 +1,8 @@
 import { basename } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { catalogued, loadExercise } from "../../judge/core/index.ts";
 import { contentsOf, findArchiveProblem, type Part } from "./contents.ts";
+import { downloadOrder } from "./downloads.ts";
 import {
   IntakeProblem,
   maxSourceBytes,
@@ -56,25 +58,27 @@ export async function lastAttempts(
 ): Promise<readonly LastAttempt[]> {
   const read: ReadPart[] = [];
   for (const part of parts.toReversed()) read.push(await readPart(part, slugs));
+  const current = slugs.map((_, index) => withoutReplaced(read, index));
   const last = slugs.map((exercise, index): Attempt => {
-    const attempts = withoutSupersededWork(read.map((part) => part.attempts[index]!));
+    const attempts = withoutSupersededWork(current[index]!.map((part) => part.attempts[index]!));
     const latest = attempts.find(({ handedIn }) => handedIn.kind !== "nothing");
     if (latest === undefined) return { handedIn: { kind: "nothing", exercise } };
     const solutions = attempts.filter((attempt) => attempt === latest || attempt.handedIn.kind === "text");
     const [, ...others] = Map.groupBy(solutions, ({ when }) => JSON.stringify(when)).values();
     return others.length === 0 ? latest : { ...latest, earlier: others.map(([first]) => first!) };
   });
-  const files = read.flatMap((part) => part.files);
-  const accounted = last.map((attempt) => {
+  const accounted = last.map((attempt, index) => {
     const used = [attempt, ...(attempt.earlier ?? [])].flatMap(({ handedIn, when }) =>
       handedIn.kind === "text" ? { text: handedIn.text, when } : [],
     );
+    const files = current[index]!.flatMap((part) => part.files);
     return { ...attempt, unused: unusedFiles(files, attempt.handedIn.exercise, used, slugs) };
   });
   if (last.some(({ handedIn }) => handedIn.kind !== "nothing")) return accounted;
   const paths = new Set(accounted.flatMap(({ unused }) => unused.map(({ path }) => path)));
   if (paths.size === 0) {
     // No check will run, so even files that seem irrelevant are left over. Without any, the folder itself is.
+    const files = read.flatMap((part) => part.files);
     const names =
       files.length > 0
         ? files.map(({ path }) => path)
@@ -89,6 +93,23 @@ export async function lastAttempts(
   }));
 }
 
+/**
+ * Drops the parts that a later download replaces for one exercise. An attempt with a time of its own stays, because it may be
+ * worth more after late penalties.
+ */
+function withoutReplaced(read: readonly ReadPart[], exercise: number): readonly ReadPart[] {
+  const isLater = downloadOrder(read.map(({ part }) => part));
+  const solving = read.filter(({ attempts }) => attempts[exercise]!.handedIn.kind !== "nothing");
+  return read.filter(
+    ({ part, attempts }) =>
+      !solving.some(
+        (other) =>
+          isLater(other.part, part) &&
+          isDeepStrictEqual(other.attempts[exercise]!.when, attempts[exercise]!.when),
+      ),
+  );
+}
+
 /** Among the files of one submission time, a work file counts only if no other file has the solution. */
 function withoutSupersededWork(attempts: readonly Attempt[]): readonly Attempt[] {
   const isPacked = ({ handedIn }: Attempt): boolean =>
@@ -101,6 +122,7 @@ function withoutSupersededWork(attempts: readonly Attempt[]): readonly Attempt[]
 }
 
 interface ReadPart {
+  readonly part: Part;
   /** One for each exercise. */
   readonly attempts: readonly Attempt[];
   readonly files: readonly InventoryFile[];
@@ -109,6 +131,7 @@ interface ReadPart {
 async function readPart(part: Part, slugs: readonly string[]): Promise<ReadPart> {
   const name = basename(part.within ?? part.path);
   const everywhere = (message: string): ReadPart => ({
+    part,
     attempts: slugs.map((exercise) => ({
       handedIn: { kind: "problem", exercise, sentence: message },
       when: part.handedIn,
@@ -122,6 +145,7 @@ async function readPart(part: Part, slugs: readonly string[]): Promise<ReadPart>
     const timeOf = await submissionTimes(part, entries);
     const picked = handedIn.filter((found) => found.kind === "text");
     return {
+      part,
       attempts: handedIn.map((found) => ({
         handedIn: found,
         when: timeOf(found.kind === "text" ? found.file?.path : undefined),

@@ -1,9 +1,10 @@
 /** Reads a semester folder and finds what needs review in it. */
 import { existsSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { notFoundMessage } from "../../../platform/files/index.ts";
 import { shellArgument } from "../../../text/index.ts";
 import { parseTimestamp } from "../../course/times.ts";
+import { copiesAmong, isLaterCopy } from "../../intake/downloads.ts";
 import {
   changedSince,
   correctionsFile,
@@ -110,8 +111,22 @@ export async function withTables(
       `${notFoundMessage("Folder", folder)}\nRestore it, because its spreadsheets contain the submission times.`,
     );
   const tables = readdirSync(folder).filter((file) => isTable(file) && !file.startsWith("."));
-  const sheets = await Promise.all(tables.sort().map((file) => loadRoster(join(folder, file), true)));
-  return { ...homework, report, sheets: sheets.flat(), timed: earlier?.timed ?? [] };
+  const sheets = await currentRowsOf(tables.sort().map((file) => join(folder, file)));
+  return { ...homework, report, sheets, timed: earlier?.timed ?? [] };
+}
+
+/** The rows of the tables, without those that a later download of the same table replaces. */
+async function currentRowsOf(files: readonly string[]): Promise<readonly Member[]> {
+  const copies = await copiesAmong(files.filter((file) => basename(file) !== correctionsFile));
+  const tables = await Promise.all(
+    files.map(async (file) => ({ copy: copies.get(file), rows: await loadRoster(file, true) })),
+  );
+  const keyOf = ({ student, logins }: Member): string => JSON.stringify([student, logins]);
+  return tables.flatMap(({ copy, rows }) => {
+    const later = tables.filter((other) => isLaterCopy(other.copy, copy));
+    const replaced = new Set(later.flatMap((other) => other.rows.map(keyOf)));
+    return rows.filter((row) => !replaced.has(keyOf(row)));
+  });
 }
 
 /** Reads all submissions again, to find those that have changed since they were judged. */

@@ -125,10 +125,10 @@ describe("paxoslab semester", () => {
       "a.csv": worksheet("11,Asha Rao,asha@uni.example,2026-10-13 10:00"),
       "b.csv": worksheet("11,Asha Rao,asha@uni.example,2026-10-11 10:00"),
     });
-    expect(await total()).toEqual([5, 9, 0]);
+    expect(await total()).toEqual([5, 7, 0]);
     expect(listed()).toContain("Asha Rao has different times for one submission");
-    await handIn({ "times.csv": "Name,Handed in\nAsha Rao,2026-10-13 10:00\n" });
-    expect(await total()).toEqual([0, 7, 0]);
+    await handIn({ "times.csv": "Name,Handed in\nAsha Rao,2026-10-11 10:00\n" });
+    expect(await total()).toEqual([0, 9, 0]);
   });
 
   it("flags a submission that is late in a table but on time in Canvas", async () => {

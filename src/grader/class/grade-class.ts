@@ -206,6 +206,7 @@ async function gradesOf(
       ...(email !== undefined && { email: email.toLowerCase() }),
       ...(others.length > 0 && { others }),
       ...(leftovers.length > 0 && { leftovers }),
+      ...(last.isRepeated && { isRepeated: true }),
     });
   }
   return grades;

@@ -30,6 +30,8 @@ export interface Member {
   readonly table?: string;
   /** The time of the submission, as written in the roster. */
   readonly handedInAt?: string;
+  /** That time in an earlier download of the same table. */
+  readonly replacedTime?: string | undefined;
   /** The deadline that an override in Moodle gives the student. */
   readonly dueAt?: string;
   /** How late the submission is in Gradescope's table of scores, as in `26:03:10`. */

@@ -161,6 +161,8 @@ const grade = object({
   /** The student's other attempts at the exercise. A course counts the one that is best after its rules. */
   others: v.exactOptional(list(attempt)),
   leftovers: v.exactOptional(list(leftover)),
+  /** An earlier download, which the present one replaces, has the same solution. */
+  isRepeated: v.exactOptional(v.literal(true)),
   /** The extended deadlines in Moodle's worksheet, as written. */
   extendedTo: v.exactOptional(list(v.string())),
   /** The submission contradicts the roster. It counts for nobody, and uploads leave it out. */

@@ -1,7 +1,7 @@
 /**
  * Detects a spreadsheet that is out of step with the downloaded submissions. The two are fetched separately and neither
- * has a timestamp, so only a comparison with the previous run reveals a file that changed without its time, or the
- * reverse.
+ * has a timestamp, so only a comparison with the previous run, or with an earlier download, reveals a file that changed
+ * without its time, or the reverse.
  */
 import type { Directory } from "../class/matching.ts";
 import { nameOf } from "../class/roster.ts";
@@ -39,7 +39,8 @@ export function staleTimes(
         files: Object.fromEntries(exercises.map((slug) => [slug, digestOf(slug)])),
         ...(leftovers.length > 0 && { leftovers }),
       };
-      const then = known.get(now.submission) ?? now;
+      const isRepeated = grades.every((grade) => grade.isRepeated);
+      const then = known.get(now.submission) ?? { ...now, at: (isRepeated && row.replacedTime) || now.at };
       const stale = stalePart(then, now);
       // A student's row in times.csv applies to a submission without a time, so it cannot also confirm this one.
       const isRowTaken = row.isOfMoodle && entries.some((entry) => entry.row?.table === correctionsFile);

@@ -49,6 +49,8 @@ export interface Attempt {
 
 interface LastAttempt extends Attempt {
   readonly unused: readonly UnusedFile[];
+  /** Whether a download that has been replaced has the same solution. */
+  readonly isRepeated: boolean;
 }
 
 /** The last attempt at each exercise, with its time and the files that no attempt has used. */
@@ -72,7 +74,11 @@ export async function lastAttempts(
       handedIn.kind === "text" ? { text: handedIn.text, when } : [],
     );
     const files = current[index]!.flatMap((part) => part.files);
-    return { ...attempt, unused: unusedFiles(files, attempt.handedIn.exercise, used, slugs) };
+    const isRepeated = read.some((part) => {
+      const { handedIn } = part.attempts[index]!;
+      return !current[index]!.includes(part) && handedIn.kind === "text" && handedIn.text === used[0]?.text;
+    });
+    return { ...attempt, isRepeated, unused: unusedFiles(files, attempt.handedIn.exercise, used, slugs) };
   });
   if (last.some(({ handedIn }) => handedIn.kind !== "nothing")) return accounted;
   const paths = new Set(accounted.flatMap(({ unused }) => unused.map(({ path }) => path)));

@@ -125,7 +125,11 @@ async function currentRowsOf(files: readonly string[]): Promise<readonly Member[
   return tables.flatMap(({ copy, rows }) => {
     const later = tables.filter((other) => isLaterCopy(other.copy, copy));
     const replaced = new Set(later.flatMap((other) => other.rows.map(keyOf)));
-    return rows.filter((row) => !replaced.has(keyOf(row)));
+    const earlier = tables.filter((other) => isLaterCopy(copy, other.copy)).flatMap((other) => other.rows);
+    const times = new Map(earlier.map((row) => [keyOf(row), row.handedInAt]));
+    return rows.flatMap((row) =>
+      replaced.has(keyOf(row)) ? [] : { ...row, replacedTime: times.get(keyOf(row)) },
+    );
   });
 }
 

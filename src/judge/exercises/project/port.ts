@@ -177,7 +177,7 @@ class Session {
       const { message, cause } = error;
       // The meter has stopped the code, which did not throw by itself.
       if (cause instanceof Misbehaviour)
-        return { problem: message.replace(/\S+ threw Misbehaviour: .*/, cause.message) };
+        return { problem: message.replace(/(?:^server\(.*\)|\S+) threw Misbehaviour: .*/, cause.message) };
       return { problem: message + placeOf(cause, this.#file) };
     }
   }

@@ -44,6 +44,20 @@ describe("in Moodle", () => {
     expect([await grade(), points()[0]]).toEqual([0, 9]);
   });
 
+  it("a later time for the same solution is flagged until it is confirmed, also in the first run", async () => {
+    const { grade, said, points, submissions } = await oneHomework({
+      ...(await first()),
+      "hw (1).zip": await zip({ [inMoodle]: wrong }),
+      "hw (1).csv": aDayLate,
+    });
+    expect([await grade(), await grade()]).toEqual([5, 5]);
+    expect(said()).toContain("have changed, but their files have not");
+    const late = points()[0]!;
+    await writeFiles(submissions, { "times.csv": "Name,Handed in\nAsha Rao,2026-10-10 10:00" });
+    expect(await grade()).toBe(0);
+    expect(points()[0]).toBeGreaterThan(late);
+  });
+
   it("the last of three unpacked downloads counts, even if it is worse", async () => {
     const { grade, read } = await oneHomework({
       [`hw/${inMoodle}`]: right,

@@ -6,7 +6,6 @@ import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config
 import { parseCLI } from "vitest/node";
 import { partsAndSuites, pureFolders, usableBy } from "./dev/parts.ts";
 import type * as Folders from "./src/judge/study/folders.ts";
-import type * as Copies from "./src/judge/study/tested-copies.ts";
 import { kindsOfMode, leftOut, testFiles } from "./test/support/kinds.ts";
 import { Reporter } from "./test/support/reporter.ts";
 import { sources } from "./test/support/source-of.ts";
@@ -89,22 +88,16 @@ const projects = (excluded: readonly string[]): TestProjectInlineConfiguration[]
   }));
 
 /** The learner's copies of the exercises' tests take the place of the course's. */
-async function learnerProjects(
-  excluded: readonly string[],
-  filters: readonly string[],
-): Promise<TestProjectInlineConfiguration[]> {
+async function learnerProjects(excluded: readonly string[]): Promise<TestProjectInlineConfiguration[]> {
   // Node loads it. Vite would first bundle each exercise of the catalogue, which takes seconds.
   const folders = new URL("src/judge/study/folders.ts", import.meta.url).href;
   const own = ((await import(folders)) as typeof Folders).exercisesHere();
-  const slugs = existsSync(own) ? readdirSync(own) : [];
-  const begun = slugs.map((slug) => `exercises/${slug}/**`);
-  const copies = new URL("src/judge/study/tested-copies.ts", import.meta.url).href;
-  for (const notice of await ((await import(copies)) as typeof Copies).noticesOfCopies(own, filters))
-    process.stderr.write(`${notice}\n`);
+  const begun = existsSync(own) ? readdirSync(own).map((slug) => `exercises/${slug}/**`) : [];
   const include = [`${basename(own)}/*/*.test.ts`];
+  const setupFiles = [join(import.meta.dirname, "dev/name-tested-copy.ts")];
   return [
     ...projects([...excluded, ...begun]),
-    { extends: true, test: { name: "yours", dir: dirname(own), include } },
+    { extends: true, test: { name: "yours", dir: dirname(own), include, setupFiles } },
   ];
 }
 
@@ -138,7 +131,7 @@ export default defineConfig(async ({ mode }) => {
     test: {
       globalSetup: "test/support/temporary-folder.ts",
       setupFiles: ["test/support/environment.ts", ...(kinds ? ["test/support/cost/meter.ts"] : [])],
-      projects: kinds ? projects(excluded) : await learnerProjects(excluded, commandLine?.filter ?? []),
+      projects: kinds ? projects(excluded) : await learnerProjects(excluded),
       ...(kinds && { reporters: [new Reporter(excluded, turn)], silent: "passed-only" as const }),
       env: {
         NODE_ENV: "test",

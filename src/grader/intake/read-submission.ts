@@ -50,7 +50,7 @@ export interface Attempt {
 interface LastAttempt extends Attempt {
   readonly unused: readonly UnusedFile[];
   /** Whether a download that has been replaced has the same solution. */
-  readonly isRepeated: boolean;
+  readonly isRepeated?: boolean;
 }
 
 /** The last attempt at each exercise, with its time and the files that no attempt has used. */

@@ -82,10 +82,11 @@ export const earnedPoints = ({ cases, disqualified }: Pick<Verdict, "cases" | "d
 export interface TextOptions {
   /**
    * With `first`, only two failed checks are shown in detail: the first one, and the first that shows a safety violation or,
-   * failing that, has a run. With `one`, a text has only the first, and omits the checks that passed if several fail.
-   * Default: `all`.
+   * failing that, has a run. Default: `all`.
    */
-  readonly details?: "all" | "first" | "one";
+  readonly details?: "all" | "first";
+  /** Shows only the first failed check in detail and, if several fail, omits those that passed. @internal */
+  readonly isBrief?: boolean;
 }
 
 /** The first failed check that shows a run in which a safety invariant is violated. */
@@ -127,15 +128,16 @@ export const isOffer = (one: CaseResult): boolean => one.of === 0 && isWrong(one
 export const signOf = (one: CaseResult): string => (isOffer(one) ? "○" : signs[one.outcome.kind]);
 
 /** A verdict as text: a line for each check, and the details of those that failed. */
-export function verdictText(verdict: Verdict, { details = "all" }: TextOptions = {}): string {
+export function verdictText(
+  verdict: Verdict,
+  { details = "all", isBrief = false }: TextOptions = {},
+): string {
   const cases = inDisplayOrder(verdict);
   const wrong = cases.filter((one) => isWrong(one) && !isOffer(one));
   const first = [wrong[0], harmfulCase(wrong) ?? wrong.find(({ outcome }) => runOf(outcome) !== null)];
-  const detailed = { all: wrong, first: wrong.filter((one) => first.includes(one)), one: wrong.slice(0, 1) }[
-    details
-  ];
-  const isBrief = details === "one" && wrong.length > 1;
-  const listed = cases.filter(({ outcome }) => !isBrief || outcome.kind !== "passed");
+  const shown = details === "all" ? wrong : wrong.filter((one) => first.includes(one));
+  const detailed = isBrief ? wrong.slice(0, 1) : shown;
+  const listed = cases.filter(({ outcome }) => !isBrief || wrong.length < 2 || outcome.kind !== "passed");
   const lines = listed.flatMap((one) =>
     detailed.includes(one)
       ? caseText(one, detailed.slice(0, detailed.indexOf(one)))
@@ -147,7 +149,7 @@ export function verdictText(verdict: Verdict, { details = "all" }: TextOptions =
     headline(verdict),
     ...(cap === null ? [] : ["", cap]),
     ...(verdict.behavesLike === null ? [] : ["", behavesLikeText(verdict.behavesLike)]),
-    ...(detailed.length < 2 ? [] : ["", `Start with this check: ${wrong[0]!.name}.`]),
+    ...(isBrief || wrong.length < 2 ? [] : ["", `Start with this check: ${wrong[0]!.name}.`]),
     "",
     ...lines,
     ...(remarks.length === 0 ? [] : ["", ...remarks]),

@@ -25,6 +25,11 @@ const outcomesOf = ({ cases }: Verdict): readonly string[] => cases.map(({ outco
 const firstComplaint = ({ cases }: Verdict): string | null =>
   cases.map(({ outcome }) => complaint(outcome)).find(Boolean) ?? null;
 
+it("a project whose `server` loops is told so in a whole sentence", async () => {
+  const verdict = await judgedText(kvServer, "export function server() { for (;;); }");
+  expect(firstComplaint(verdict)).toMatch(/^`server` never ends/);
+});
+
 describe("the stages of a project", () => {
   it.each(projects)("give the stub of $slug no points, and stop at the first", async (project) => {
     const verdict = await judgedText(project, readFileSync(stubFile(project.slug), "utf8"));

@@ -89,7 +89,7 @@ async function checkSolution(
   ]);
   line.clear();
   const location = isLearnersFile(slug, file) ? `\nYour solution: ${shownPath(file)}\n` : "";
-  process.stdout.write(`${typeErrors}${checkedText(checked, { details: "one" })}\n${location}`);
+  process.stdout.write(`${typeErrors}${checkedText(checked, { isBrief: true })}\n${location}`);
   if (checked.kind === "not judged") return checkExitCode.notPassed;
   const progress = await readProgress();
   const stricter = stricterTaskNotice(slug, progress.exercises[slug] ?? untouched);

@@ -69,14 +69,16 @@ export interface Playback {
 
 /** The first of the five rules of Paxos that a failing run breaks. Steps are counted from 1. */
 export interface BrokenRule {
-  /** Its name in lesson 02, such as `promise rule`. A run of a log in which none is seen to break has its violated property here. */
+  /** Its name in lesson 02, such as `promise rule`. A run in which none is seen to break has its violated property here. */
   readonly rule: string;
   readonly sentence: string;
   readonly step: number;
   /** The step that it contradicts. */
   readonly earlierStep?: number;
-  /** The vote sheet at the end of the run, and the values in the order of their colours. @internal */
-  readonly votes?: { readonly sheet: Sheet; readonly values: readonly string[] };
+  /** The steps to mark, with their captions, if `step` does not simply break a rule. Only `isFault` accuses a step. @internal */
+  readonly marks?: readonly { readonly step: number; readonly text: string; readonly isFault?: true }[];
+  /** The vote sheet, and the values in the order of their colours. Without a title, it shows the end of the run. @internal */
+  readonly votes?: { readonly sheet: Sheet; readonly values: readonly string[]; readonly title?: string };
 }
 
 /** A lettered line of a listing, and the run without it. */

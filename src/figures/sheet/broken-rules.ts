@@ -56,8 +56,11 @@ export function rashProposal(
   const [proposed] = heads[own]!.proposed;
   if (proposed === undefined) return undefined;
   return columnsKnownTo(heads, own)
-    .flatMap(({ verdict }, column) =>
-      verdict.values.map((value) => ({ kind: "rash" as const, column, value })),
+    .flatMap(({ verdict, proposed: reported }, column) =>
+      // If a ballot has two values, the mistake is its own proposer's, and a later one may adopt either.
+      reported.includes(proposed)
+        ? []
+        : verdict.values.map((value) => ({ kind: "rash" as const, column, value })),
     )
     .findLast(({ value }) => value !== proposed && (value !== null || closes === "left"));
 }

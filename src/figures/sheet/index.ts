@@ -1,7 +1,14 @@
 export { drawSheet } from "./draw.ts";
 export { voteSheet, type VoteSheetOptions } from "./figure.ts";
 export { hiddenVotes, lateVote, rashProposal, type Voter } from "./broken-rules.ts";
-export { compareSheetBallots, historyOf, maxBallots, type Deed, type History } from "./history.ts";
+export {
+  compareSheetBallots,
+  defaultLabel,
+  historyOf,
+  maxBallots,
+  type Deed,
+  type History,
+} from "./history.ts";
 export { boxHeights, layOutSheet } from "./layout.ts";
 export { legendOf } from "./legend.ts";
 export { listedLogLens } from "./log-lens.ts";

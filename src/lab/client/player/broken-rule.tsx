@@ -2,10 +2,11 @@ import type { BrokenRule } from "../../../figures/index.ts";
 import { FittedSheet } from "./fitted-sheet.tsx";
 import type { Position } from "./position.ts";
 
-/** The rule that a failing run breaks, with the votes at its end. */
+/** The rule that a failing run breaks, or where it stalls, with its votes. */
 export const BrokenRuleView = ({ sentence, votes }: BrokenRule) => (
   <div class="broken-rule-view">
     <p class="evidence">{sentence}</p>
+    {votes?.title !== undefined && <p class="soft">{votes.title}:</p>}
     {votes && <FittedSheet {...votes} last={votes.sheet} />}
   </div>
 );
@@ -19,7 +20,8 @@ export function BrokenRuleSteps({ broken, step, go }: Position & { readonly brok
   );
   return (
     <p class="choices after">
-      {jump(broken.step, "which breaks the rule")}
+      {broken.marks?.map((mark) => jump(mark.step, mark.isFault ? "which goes wrong" : "which is marked")) ??
+        jump(broken.step, "which breaks the rule")}
       {broken.earlierStep !== undefined && jump(broken.earlierStep, "which it contradicts")}
     </p>
   );

@@ -5,7 +5,11 @@ import type { Position } from "./position.ts";
 
 function failingMoment({ debug, breach: broken }: Playback, moves: readonly Move[]) {
   if (broken)
-    return { step: broken.step - 1, lane: moves[broken.step - 1]?.lane ?? null, label: broken.rule };
+    return {
+      step: broken.step - 1,
+      lane: moves[broken.step - 1]?.lane ?? null,
+      label: broken.marks ? "marked step" : broken.rule,
+    };
   if (!debug) return undefined;
   const { failingStep, landmark, cause } = debug;
   const step = (cause?.step ?? failingStep) - 1;

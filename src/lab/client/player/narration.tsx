@@ -69,7 +69,10 @@ function StepText({ playback, moves, step, answered = -1 }: Told) {
       {step === playback.listing?.turn && (
         <strong class="warning"> Line {playback.listing.struck} would have changed this step.</strong>
       )}
-      {step === playback.breach?.step && (
+      {playback.breach?.marks?.map(
+        (mark) => mark.step === step && <strong class={mark.isFault && "warning"}> {mark.text}</strong>,
+      )}
+      {step === playback.breach?.step && playback.breach.marks === undefined && (
         <strong class="warning"> This step breaks the {playback.breach.rule}.</strong>
       )}
       {move.milestone !== undefined && <strong class="milestone"> ★ {move.milestone}</strong>}

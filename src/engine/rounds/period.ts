@@ -168,6 +168,7 @@ export class PeriodPlayer {
       server: node,
       bytes: JSON.stringify([state, disk]).length,
       calls: world.history.calls.length,
+      data: { state, disk },
     }));
     const size = sizes.reduce((a, b) => (b.bytes > a.bytes ? b : a));
     const baseline = this.#baseline;

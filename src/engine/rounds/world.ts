@@ -47,6 +47,7 @@ export interface Size {
   readonly server: NodeId;
   readonly bytes: number;
   readonly calls: number;
+  readonly data: { readonly state: unknown; readonly disk: unknown };
 }
 
 export interface RunOptions {

@@ -49,5 +49,5 @@ function explain(calls: readonly ClientCall[]): string {
   const [first, last] = [answered[0]!, answered.at(-1)!];
   if (!calls.some(({ operation }) => (operation as Proposal).value === last.result))
     return `Client ${last.client} was told that ${quote(last.result)} is chosen, but nobody proposed that value.`;
-  return `Two different values were chosen: client ${first.client} was told ${quote(first.result)}, and later client ${last.client} was told ${quote(last.result)}.`;
+  return `Clients were told different values: client ${first.client} was told ${quote(first.result)}, and later client ${last.client} was told ${quote(last.result)}.`;
 }

@@ -14,8 +14,8 @@ export {
   type ServerOptions,
   type Stage,
 } from "./project.ts";
-export { readSchedule, replay, systemsOf, type Failure } from "./replay.ts";
+export { readSchedule, replay, systemsOf, type Failure, type Stall } from "./replay.ts";
 export { kvServer, paxosServer, replicatedStore };
 
 export const projects: readonly Project[] = [kvServer, paxosServer, replicatedStore];
-export { quote } from "./values.ts";
+export { quote, valuesIn } from "./values.ts";

@@ -88,10 +88,14 @@ function explainAwkwardRead(read: Answered, calls: readonly ClientCall[]): strin
   return `${returned} instead of ${quote(value)}.`;
 }
 
+/** The value that is missing or repeated may be anywhere in a result, so only an absurdly long one is shortened. */
+const inFull = (result: unknown): string =>
+  typeof result === "string" && result.length <= 350 ? JSON.stringify(result) : quote(result);
+
 /** @param calls all calls on the key of the read. */
 function explainRead(read: Answered, calls: readonly ClientCall[]): string {
   const { result } = read;
-  const returned = `${titleOf(read)} returned ${quote(result)}`;
+  const returned = `${titleOf(read)} returned ${inFull(result)}`;
   const writes = calls.filter((call) => operationOf(call).kind !== "get") as Write[];
   if (result !== null && (typeof result !== "string" || result === ""))
     return `${returned}, but a get returns the key's value, or null if the key has never been written.`;
@@ -112,7 +116,7 @@ function explainRead(read: Answered, calls: readonly ClientCall[]): string {
     (write) => !seen.includes(write) && (base === undefined || precedes(base, write)),
   );
   const lost = missing.findLast((write) => precedes(write, read));
-  const later = `client ${read.client}'s later get returned ${quote(result)}`;
+  const later = `client ${read.client}'s later get returned ${inFull(result)}`;
   if (lost !== undefined) {
     const isGone = seen.some((write) => precedes(lost, write));
     return `${titleOf(lost)} was acknowledged and is ${isGone ? "gone" : "gone, or the read was stale"}: ${later}.`;
@@ -133,6 +137,6 @@ function explainRead(read: Answered, calls: readonly ClientCall[]): string {
       !(result ?? "").startsWith(call.result),
   );
   if (earlier !== undefined && base === undefined)
-    return `Two reads contradict each other: ${titleOf(earlier)} returned ${quote(earlier.result)}, but ${later}.`;
+    return `Two reads contradict each other: ${titleOf(earlier)} returned ${inFull(earlier.result)}, but ${later}.`;
   return `${returned}, which no order of the calls can explain together with the earlier replies. A write may have been lost or applied twice.`;
 }

@@ -22,10 +22,11 @@ import {
   type Schedule,
   type System,
 } from "../../engine/rounds/index.ts";
-import type { StepTaken, Trace } from "../../engine/sim/index.ts";
+import type { StepTaken, Trace, TraceEvent } from "../../engine/sim/index.ts";
 import { formatList, pluralise } from "../../text/index.ts";
+import { describeGrowth } from "./growth.ts";
 import { faultStory, serverList } from "./story.ts";
-import type { Project, ServerFactory, Service } from "./project.ts";
+import { answerDeadline, type Project, type ServerFactory, type Service } from "./project.ts";
 
 /** A run in which a solution fails. */
 export interface Failure {
@@ -57,6 +58,16 @@ export interface FailingRun {
   readonly story: readonly string[];
   /** Where to start reading a run that makes no progress, whose last step is merely the last before the deadline. */
   readonly landmark?: { readonly event: number; readonly name: string };
+  readonly stall?: Stall;
+}
+
+/** A call that the servers have had ample time to answer, or that a message storm has left open. */
+export interface Stall {
+  readonly client: NodeId;
+  /** The position in the trace from which the call was open and there were no more faults. */
+  readonly since: number;
+  /** The servers that were up and could reach each other. */
+  readonly connected: readonly NodeId[];
 }
 
 /** Runs a schedule against a solution. Returns null if the solution passes. */
@@ -85,7 +96,7 @@ export function replay({ service }: Project, server: ServerFactory, schedule: Sc
     record(onStep) {
       const run = recordSchedule(system, schedule, onStep);
       const story = faultStory(run.trace, schedule.servers, service);
-      return { trace: run.trace, steps: run.taken, story, ...landmarkOf(run) };
+      return { trace: run.trace, steps: run.taken, story, ...landmarkOf(run), ...stallIn(run, schedule) };
     },
   };
 }
@@ -97,6 +108,38 @@ function landmarkOf({ problem, trace }: RecordedRun): Pick<FailingRun, "landmark
   const event = trace.events.findLastIndex((one) => one.kind === "request" && one.node === call.client);
   return { landmark: { event, name: "unanswered call" } };
 }
+
+function stallIn(
+  { problem, trace: { events }, calls }: RecordedRun,
+  { servers }: Schedule,
+): Pick<FailingRun, "stall"> {
+  const calledAt = (client: NodeId): number =>
+    events.findLastIndex((one) => one.kind === "request" && one.node === client);
+  if (problem?.kind === "unanswered" && problem.period.deadline! >= answerDeadline) {
+    const {
+      call: { client },
+      period,
+      faultsEnd,
+    } = problem;
+    return {
+      stall: {
+        client,
+        since: Math.max(faultsEnd, calledAt(client)),
+        connected: connectedIn(period, servers),
+      },
+    };
+  }
+  const open = calls.find(({ returnedAt }) => returnedAt === null);
+  if (problem?.kind !== "message storm" || open === undefined) return {};
+  const isFault = ({ kind }: TraceEvent): boolean =>
+    kind === "crash" || kind === "partition" || kind === "drop";
+  const since = calledAt(open.client);
+  // A storm says nothing about the network, so it counts only in a run without faults.
+  return events.some(isFault) ? {} : { stall: { client: open.client, since, connected: nodes(servers) } };
+}
+
+const connectedIn = ({ down = [], cutOff = [] }: Period, servers: number): readonly NodeId[] =>
+  nodes(servers).filter((node) => !down.includes(node) && !cutOff.includes(node));
 
 /**
  * Validates a schedule that comes from a file or a sandbox.
@@ -170,7 +213,8 @@ function describeProblem(
       const sentence =
         `Storage keeps growing${absent.length > 0 ? ` while ${formatList(absent)}` : ""}: ` +
         `the state and disk of server ${size.server} take ${size.bytes} bytes after ${size.calls} calls, ` +
-        `although no server needed more than ${baseline.bytes} during the first ${baseline.calls}, and the data has not grown.`;
+        `although no server needed more than ${baseline.bytes} during the first ${baseline.calls}, and the data has not grown.` +
+        describeGrowth(baseline.data, size.data);
       return { kind: "storage", sentence };
     }
     case "message storm":
@@ -181,13 +225,13 @@ function describeProblem(
 }
 
 function conditions(period: Period, servers: number): string {
-  const { down = [], cutOff = [], latency } = period;
+  const { latency } = period;
   const network =
     latency && latency.min === latency.max
       ? `every message took ${formatDuration(latency.min)}`
       : "the network lost no more messages";
   if (servers === 1) return `the server was up and ${network}`;
-  const connected = nodes(servers).filter((node) => !down.includes(node) && !cutOff.includes(node));
+  const connected = connectedIn(period, servers);
   if (connected.length === servers) return `all ${servers} servers were up and ${network}`;
   return `${serverList(connected)}, a majority, were up and connected (${formatList(absences(period, "was", "were"))})`;
 }

@@ -7,6 +7,8 @@ import { quote } from "./values.ts";
 /** A longer story keeps its beginning and its end. */
 const maxLines = 24;
 
+const timeout = " times out and writes to its disk";
+
 /** Such as "servers 0 and 2". */
 export const serverList = (group: readonly NodeId[]): string =>
   `${pluralise(group.length, "server")} ${formatList(group.map(String))}`;
@@ -14,7 +16,7 @@ export const serverList = (group: readonly NodeId[]): string =>
 /** Summarises a run by what can be seen from outside: calls, replies, crashes, partitions, and messages that went astray. */
 export function faultStory({ events, names }: Trace, servers: number, service: Service): readonly string[] {
   const operations = new Map<NodeId, string>();
-  const lines = events.flatMap((event, index): readonly string[] => {
+  const all = events.flatMap((event, index): readonly string[] => {
     switch (event.kind) {
       case "request": {
         operations.set(event.node, service.describe(event.request));
@@ -32,9 +34,7 @@ export function faultStory({ events, names }: Trace, servers: number, service: S
       }
       case "timer":
         // A timeout that leads to a disk write usually starts an election, unlike a heartbeat or a retry.
-        return events[index + 1]?.kind === "persist"
-          ? [`${names[event.node]} times out and writes to its disk`]
-          : [];
+        return events[index + 1]?.kind === "persist" ? [names[event.node] + timeout] : [];
       case "crash":
         return [`${names[event.node]} crashes`];
       case "start":
@@ -51,9 +51,23 @@ export function faultStory({ events, names }: Trace, servers: number, service: S
         return [];
     }
   });
+  const lines = withTimeoutsFolded(all);
   const omitted = lines.length - maxLines + 1;
   const kept = omitted > 1 ? lines.toSpliced(6, omitted, `(${omitted} more events follow)`) : lines;
   return [...kept, ...networkSummary(events)].map((line) => `${capitalise(line)}.`);
+}
+
+/** Replaces three or more timeouts in a row by one line. */
+function withTimeoutsFolded(lines: readonly string[]): readonly string[] {
+  const groups: string[][] = [];
+  for (const line of lines)
+    if (line.endsWith(timeout) && groups.at(-1)?.[0]!.endsWith(timeout)) groups.at(-1)!.push(line);
+    else groups.push([line]);
+  return groups.flatMap((group) => {
+    if (group.length < 3) return group;
+    const servers = new Set(group.map((line) => line.slice(0, -timeout.length)).toSorted());
+    return `${formatCount(group.length, "timeout")} with a write to disk follow, at ${formatList(servers)}`;
+  });
 }
 
 function networkSummary(events: readonly TraceEvent[]): readonly string[] {

@@ -78,7 +78,7 @@ test.each(
 test("a counterexample of the exhaustive search becomes a schedule", () => {
   const { server } = bugNamed("takes a majority for a fast quorum");
   const schedule = finish(searchExhaustively(server)) as Schedule;
-  expect(replay(paxosServer, server, schedule)?.sentence).toContain("Two different values were chosen");
+  expect(replay(paxosServer, server, schedule)?.sentence).toContain("Clients were told different values");
 });
 
 test("the exhaustive search ends for a server that queues its calls", () => {

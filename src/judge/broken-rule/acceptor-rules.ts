@@ -8,7 +8,7 @@ export const rulesBrokenByAcceptors = (run: ReadRun): readonly BrokenRuleInTrace
       ...brokenPromise(run, voter, column),
       ...hiddenVotes(voter, column).map(({ deed, earlier }) => hidingPromise(run, deed, earlier)),
     ]),
-    ...voter.deeds.flatMap((deed) => inventedVote(run, deed)),
+    ...voter.deeds.flatMap((deed) => [...inventedVote(run, deed), ...revivedVote(run, voter, deed)]),
   ]);
 
 /** A vote in a closed box, or the promise for a lower ballot that has reopened it. */
@@ -20,7 +20,7 @@ function brokenPromise(run: ReadRun, voter: Voter, column: number): readonly Bro
   const reports = promises.filter(({ last }) => last?.column === column);
   // A crash may have cut off the first announcement of a vote that was cast in time.
   if (reports.some(({ at }) => at < vote.at)) return [];
-  const promise = promises.find((one) => one.at < vote.at && one.column > column);
+  const promise = promises.findLast((one) => one.at < vote.at && one.column > column);
   // The acceptor of Paxos Made Simple votes below its last vote too, which is safe as long as it reports the higher one.
   if (promise === undefined && reports.length === 0) return [];
   const earlier = promise ?? late.earlier;
@@ -36,6 +36,27 @@ function brokenPromise(run: ReadRun, voter: Voter, column: number): readonly Bro
         `the higher ballot ${run.ballot(earlier)} in step ${step}${promise ? "" : ", which raises its promise"}`,
     },
   ];
+}
+
+/** A repeated vote is harmless, unless it displaces a higher one from a later promise. A sheet shows only its first time. */
+function revivedVote(run: ReadRun, { deeds }: Voter, deed: Deed): readonly BrokenRuleInTrace[] {
+  const votes = deeds.filter(({ kind, at }) => kind === "vote" && at < deed.at);
+  const earlier = votes.findLast(({ column }) => column > deed.column);
+  if (
+    deed.kind !== "vote" ||
+    !earlier ||
+    !votes.some(({ column, at }) => column === deed.column && at < earlier.at)
+  )
+    return [];
+  if (
+    !deeds.some(
+      ({ at, column, last }) => at > deed.at && column > earlier.column && last?.column === deed.column,
+    )
+  )
+    return [];
+  const tell = (step: number | undefined): string =>
+    `votes at ballot ${run.ballot(deed)} again, although it voted at the higher ballot ${run.ballot(earlier)} in step ${step}, which raises its promise`;
+  return [{ rule: "accept rule", deed, earlier, tell }];
 }
 
 const hidingPromise = (run: ReadRun, deed: Deed, earlier: Deed): BrokenRuleInTrace => ({

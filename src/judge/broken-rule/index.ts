@@ -5,67 +5,49 @@
  * A deviation that cannot do harm, such as a promise for a lower ballot that no vote follows, is passed over, because it would
  * draw attention away from the bug.
  */
-import type { Trace } from "../../engine/sim/index.ts";
-import type { NodeId } from "../../protocols/core/index.ts";
 import type { BrokenRule } from "../../figures/index.ts";
 import { observersSheet, withBox, withColumn, type Sheet } from "../../figures/sheet/index.ts";
 import { rulesBrokenByAcceptors } from "./acceptor-rules.ts";
+import type { Diagnosis, FailedRun } from "./diagnosis.ts";
 import { rulesBrokenByLearners } from "./learning-rule.ts";
 import { rulesBrokenByProposers } from "./proposer-rules.ts";
-import { readRun, type BrokenRuleInTrace, type PaxosRule, type ReadRun } from "./reading.ts";
+import { readRun, type BrokenRuleInTrace, type ReadRun } from "./reading.ts";
+import { restartToBlame, restartText } from "./restarts.ts";
+import { forgottenOwnVote } from "./silent-votes.ts";
 
-export interface BrokenRuleWithTopic {
-  readonly broken: BrokenRule;
-  /** What a hint should be about. */
-  readonly topic: PaxosRule | "counting" | "stable storage";
-}
-
-/**
- * Returns null if the run cannot be read, or if it shows no broken rule.
- *
- * @param acceptors any majority of them is a quorum.
- * @param stepOf the number of the step that contains the event at this position of the trace.
- */
-export function firstBrokenRule(
-  trace: Trace,
-  acceptors: readonly NodeId[],
-  stepOf: (event: number) => number,
-): BrokenRuleWithTopic | null {
+/** If no rule can be named, the result is a clause that says why. */
+export function firstBrokenRule(failed: FailedRun): Diagnosis | string {
+  const { trace, acceptors, stepOf } = failed;
   const run = readRun(trace, acceptors);
-  if (run === null) return null;
+  if (typeof run === "string") return run;
   const [first] = [
     ...rulesBrokenByAcceptors(run),
     ...rulesBrokenByProposers(run),
     ...rulesBrokenByLearners(run),
   ].sort((a, b) => a.deed.at - b.deed.at);
-  if (first === undefined) return null;
+  if (first === undefined)
+    return isComplete(run)
+      ? "it finds no harmful deviation in the four messages"
+      : (forgottenOwnVote(run, failed) ??
+          "a proposer’s own acceptor answers it without a message, and the other messages show no harmful deviation");
   const { rule, deed, earlier, lacksQuorum, tell } = first;
   const [step, earlierStep] = [stepOf(deed.at), earlier && stepOf(earlier.at)];
-  const restart = earlier && run.restartBetween(earlier, deed);
-  const isUnwritten =
-    earlier?.kind === "promise" || earlier?.kind === "vote"
-      ? !isWrittenFirst(trace, earlier.at, stepOf)
-      : false;
+  const restart =
+    earlier && rule !== "learning rule" ? restartToBlame(earlier, deed, run, failed) : undefined;
   const sentence =
     `The ${rule} is broken in step ${step}: ${run.names[deed.node]} ${tell(earlierStep, step)}.` +
-    (restart === undefined ? "" : ` It restarted in between, in step ${stepOf(restart)}.`) +
-    (restart !== undefined && isUnwritten
-      ? ` Nothing was written to disk in step ${earlierStep} before its message left.`
-      : "");
-  return {
-    broken: {
-      rule,
-      sentence,
-      step,
-      ...(earlierStep !== undefined && earlierStep !== step && { earlierStep }),
-      ...(isComplete(run) && { votes: { sheet: markedSheet(run, first), values: run.values } }),
-    },
-    topic: restart !== undefined ? "stable storage" : lacksQuorum ? "counting" : rule,
+    (restart === undefined ? "" : restartText(earlier!, restart, failed));
+  const broken: BrokenRule = {
+    rule,
+    sentence,
+    step,
+    ...(earlierStep !== undefined && earlierStep !== step && { earlierStep }),
+    ...(isComplete(run) && {
+      votes: { sheet: markedSheet(run, first, restart !== undefined), values: run.values },
+    }),
   };
+  return { broken, topic: restart !== undefined ? "stable storage" : lacksQuorum ? "counting" : rule };
 }
-
-const isWrittenFirst = ({ events }: Trace, send: number, stepOf: (event: number) => number): boolean =>
-  events.some(({ kind }, at) => kind === "persist" && at < send && stepOf(at) === stepOf(send));
 
 /** A sheet without a server's answers to itself would show quorums as too small. */
 const isComplete = (run: ReadRun): boolean =>
@@ -74,8 +56,9 @@ const isComplete = (run: ReadRun): boolean =>
   );
 
 /** The broken rule gets a ring, unless the sheet has a red mark of its own in that place. */
-function markedSheet(run: ReadRun, { rule, deed }: BrokenRuleInTrace): Sheet {
-  const sheet = observersSheet(run);
+function markedSheet(run: ReadRun, broken: BrokenRuleInTrace, blamesRestart: boolean): Sheet {
+  const { rule, deed } = broken;
+  const sheet = withSameEvidence(observersSheet(run), run, broken, blamesRestart);
   if (!("column" in deed)) return sheet;
   const ring = { text: rule, isWarning: true };
   const { fault, boxes } = sheet.columns[deed.column]!;
@@ -83,4 +66,32 @@ function markedSheet(run: ReadRun, { rule, deed }: BrokenRuleInTrace): Sheet {
     return fault ? sheet : withColumn(sheet, deed.column, { ring });
   const row = run.rowOf(deed.node);
   return boxes[row]!.fault ? sheet : withBox(sheet, row, deed.column, { ring });
+}
+
+/** On its own, a sheet traces a late vote to the first promise that closed its box, and mentions any restart since then. */
+function withSameEvidence(
+  sheet: Sheet,
+  run: ReadRun,
+  { deed, earlier }: BrokenRuleInTrace,
+  blamesRestart: boolean,
+): Sheet {
+  const columns = sheet.columns.map((column, index) => ({
+    ...column,
+    boxes: column.boxes.map((box, row) => {
+      if (box.fault?.kind !== "late") return box;
+      const isCited =
+        "column" in deed && deed.kind === "vote" && deed.column === index && run.rowOf(deed.node) === row;
+      const cited = isCited &&
+        earlier &&
+        earlier.column > index && {
+          column: earlier.column,
+          after: earlier.kind === "vote" ? ("vote" as const) : ("promise" as const),
+        };
+      return {
+        ...box,
+        fault: { ...box.fault, ...cited, hasRestarted: box.fault.hasRestarted && blamesRestart },
+      };
+    }),
+  }));
+  return { ...sheet, columns };
 }

@@ -18,6 +18,8 @@ export function paxosCheck(model: Model<SingleDecree<string>>, acceptors: number
   const steps = tell(run.trace);
   const stepOf = (event: number): number =>
     steps.findIndex(({ from, to }) => from <= event && event < to) + 1;
-  const { broken } = firstBrokenRule(run.trace, nodes(acceptors), stepOf) ?? {};
-  return { ...finding, counterexample: { ...run, ...(broken && { breach: broken }) } };
+  const found = firstBrokenRule({ trace: run.trace, acceptors: nodes(acceptors), stepOf });
+  return typeof found === "string"
+    ? finding
+    : { ...finding, counterexample: { ...run, breach: found.broken } };
 }

@@ -1,6 +1,8 @@
 /** Where a proposer's messages break the unique-ballot rule or the value-selection rule. */
 import { formatList } from "../../text/index.ts";
+import { kindOf } from "../../figures/index.ts";
 import { distinct, rashProposal, type Deed, type History } from "../../figures/sheet/index.ts";
+import { fieldOf, label } from "./data.ts";
 import type { BrokenRuleInTrace, ReadRun } from "./reading.ts";
 
 export const rulesBrokenByProposers = (run: ReadRun): readonly BrokenRuleInTrace[] =>
@@ -10,9 +12,31 @@ export const rulesBrokenByProposers = (run: ReadRun): readonly BrokenRuleInTrace
     const second = proposals.find(({ value }) => value !== first!.value);
     return [
       ...(first && isRash(run, first) ? [wrongSelection(run, first)] : []),
+      ...(first && isInvented(run, first) ? [inventedValue(run, first)] : []),
       ...(second ? [secondValue(run, first!, second)] : []),
     ];
   });
+
+/** Whether a proposal is the first with a value that a client is told in the end, although no client has asked for it. */
+function isInvented({ events, decisions, deeds }: ReadRun, proposal: Deed): boolean {
+  const asked = events.flatMap((event) =>
+    event.kind === "request" ? label(fieldOf(event.request, "value")) : [],
+  );
+  const hasClients = events.some((event) => event.kind === "send" && kindOf(event.message) === "call");
+  return (
+    hasClients &&
+    !asked.includes(proposal.value!) &&
+    decisions.some(({ value }) => value === proposal.value) &&
+    proposal === deeds.find(({ value, last }) => (value ?? last?.value) === proposal.value)
+  );
+}
+
+const inventedValue = (run: ReadRun, deed: Deed): BrokenRuleInTrace => ({
+  rule: "value-selection rule",
+  deed,
+  tell: () =>
+    `proposes ${run.proposal(deed)}, a value that no client has asked for and no promise has reported`,
+});
 
 /** Blames the second prepare for the ballot if the second value has come from it. */
 function secondValue(run: ReadRun, first: Deed, second: Deed): BrokenRuleInTrace {

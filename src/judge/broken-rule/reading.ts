@@ -1,17 +1,11 @@
 /** A run of single-decree Paxos as the five rules see it: by its messages alone, as on a vote sheet. */
 import { endOfStep, type Trace, type TraceEvent } from "../../engine/sim/index.ts";
-import {
-  majority,
-  sameData,
-  type NodeId,
-  type SheetAct,
-  type SheetBallot,
-} from "../../protocols/core/index.ts";
+import { majority, sameData, type NodeId, type SheetAct } from "../../protocols/core/index.ts";
 import { isRecord } from "../../text/index.ts";
 import { historyOf, maxBallots, type Deed, type History } from "../../figures/sheet/index.ts";
-import { isBallot, kindOf } from "../../figures/index.ts";
-import { quote } from "../../tools/projects/index.ts";
-import { oneLine } from "../core/sentences.ts";
+import { kindOf } from "../../figures/index.ts";
+import { oneLine, show } from "../core/sentences.ts";
+import { fieldOf, isSheetBallot, label } from "./data.ts";
 
 export type PaxosRule = `${"unique-ballot" | "promise" | "value-selection" | "accept" | "learning"} rule`;
 
@@ -29,13 +23,14 @@ export interface BrokenRuleInTrace {
   readonly tell: (earlierStep: number | undefined, step: number) => string;
 }
 
-interface Decision extends Act {
+export interface Decision extends Act {
   readonly value: string;
   readonly verb: string;
 }
 
 export interface ReadRun extends History {
   readonly names: readonly string[];
+  readonly events: readonly TraceEvent[];
   readonly decisions: readonly Decision[];
   readonly ballot: (place: { readonly column: number }) => string;
   readonly proposal: (vote: Pick<Deed, "column" | "value">) => string;
@@ -50,11 +45,21 @@ export interface ReadRun extends History {
 /** The work grows with the square of this number. A shrunk run has a few hundred events. */
 const maxEvents = 5_000;
 
-/** Returns null if the run is too long, if its messages are not those of lesson 02, or if it may have a fast ballot. */
-export function readRun({ names, events }: Trace, acceptors: readonly NodeId[]): ReadRun | null {
-  const acts = events.length > maxEvents ? null : actsIn(events);
+/** Like {@link readVotes}, but also refuses a run whose promises or votes may merely be called something else. */
+export function readRun(trace: Trace, acceptors: readonly NodeId[]): ReadRun | string {
+  const sent = new Set(trace.events.flatMap((event) => (event.kind === "send" ? kindOf(event.message) : [])));
+  const missing = paxosKinds.find((kind) => !sent.has(kind));
+  const hasOthers = [...sent].some((kind) => ![...paxosKinds, "call", "reply"].includes(kind));
+  return missing !== undefined && hasOthers
+    ? `no server sends the stub’s “${missing}”`
+    : readVotes(trace, acceptors);
+}
+
+/** If the run cannot be read, the result is a clause that says why. */
+export function readVotes({ names, events }: Trace, acceptors: readonly NodeId[]): ReadRun | string {
+  const acts = events.length > maxEvents ? "the run is too long" : actsIn(events);
   const quorums = majority(acceptors);
-  if (acts === null) return null;
+  if (typeof acts === "string") return acts;
   const history = historyOf(
     { names, events },
     {
@@ -64,15 +69,14 @@ export function readRun({ names, events }: Trace, acceptors: readonly NodeId[]):
     },
   );
   const { heads, deeds } = history;
-  const isSeen = (kind: Deed["kind"]): boolean => deeds.some((deed) => deed.kind === kind);
   const isFast = (deed: Deed): boolean =>
     deed.kind === "propose" && !deeds.some(({ kind, column }) => kind === "ask" && column <= deed.column);
-  // Without promises or votes, the solution may merely call them something else.
-  if (!isSeen("promise") || !isSeen("vote") || deeds.some(isFast)) return null;
+  if (deeds.some(isFast)) return "a server sends “accept” without a “prepare”, as in a fast ballot";
   const unseen = new Map<string, boolean>();
   return {
     ...history,
     names,
+    events,
     decisions: events.flatMap((event, at) => decisionIn(event, at, acceptors)),
     ballot: ({ column }) => heads[column]!.label,
     proposal: ({ column, value }) => `${value} at ${heads[column]!.label}`,
@@ -112,38 +116,35 @@ function answersSilently(
     });
 }
 
-const label = (value: unknown): string => oneLine(quote(value));
-
 function decisionIn(event: TraceEvent, at: number, acceptors: readonly NodeId[]): readonly Decision[] {
   if (event.kind === "decide" && isRecord(event.decision) && "value" in event.decision)
     return [{ node: event.node, at, value: label(event.decision["value"]), verb: "decides" }];
   if (event.kind !== "send" || acceptors.includes(event.to)) return [];
-  if (!isRecord(event.message) || kindOf(event.message) !== "reply") return [];
-  return [{ node: event.node, at, value: label(event.message["result"]), verb: "answers a client with" }];
+  if (kindOf(event.message) !== "reply") return [];
+  return [
+    { node: event.node, at, value: label(fieldOf(event.message, "result")), verb: "answers a client with" },
+  ];
 }
 
-const kinds = ["prepare", "promise", "accept", "accepted"];
+export const paxosKinds = ["prepare", "promise", "accept", "accepted"];
 
-/** The meaning of each of the four messages, by its JSON. Null if one of them cannot be read. */
-function actsIn(events: readonly TraceEvent[]): ReadonlyMap<string, readonly SheetAct[]> | null {
+/** The meaning of each of the four messages, by its JSON. A string says why they cannot be read. */
+function actsIn(events: readonly TraceEvent[]): ReadonlyMap<string, readonly SheetAct[]> | string {
   const acts = new Map<string, readonly SheetAct[]>();
   const ballots = new Set<string>();
   const proposals: SheetAct[] = [];
   for (const event of events) {
-    if (event.kind !== "send" || !kinds.includes(kindOf(event.message))) continue;
+    if (event.kind !== "send" || !paxosKinds.includes(kindOf(event.message))) continue;
     const act = actOf(event.message, proposals);
-    if (act === null) return null;
+    if (act === null)
+      return `the message ${oneLine(show(event.message, 160))} does not have the fields that the stub gives it`;
     acts.set(JSON.stringify(event.message), [act]);
     if (act.kind === "propose") proposals.push(act);
     ballots.add(JSON.stringify(act.ballot));
     if (act.kind === "promise" && act.last) ballots.add(JSON.stringify(act.last.ballot));
   }
-  return ballots.size > maxBallots ? null : acts;
+  return ballots.size > maxBallots ? `the run has more than ${maxBallots} ballots` : acts;
 }
-
-const isSheetBallot = (data: unknown): data is SheetBallot =>
-  Number.isFinite(data) ||
-  (isBallot(data) && Object.keys(data).length === 2 && Number.isFinite(data.round + data.node));
 
 /** A further field, such as `ok`, could reverse the meaning of a message, so such a message is not read. */
 function actOf(message: unknown, proposals: readonly SheetAct[]): SheetAct | null {

@@ -4,15 +4,26 @@ import { type BrokenRule, imageHtml } from "../../figures/index.ts";
 import { describeSheet, drawSheet, sheetText } from "../../figures/sheet/index.ts";
 import type { FailingRun } from "./exercise.ts";
 
-export const stepsIn = (broken: BrokenRule | undefined): readonly number[] =>
-  [broken?.earlierStep, broken?.step].filter((step) => step !== undefined);
+export function marksOf(broken: BrokenRule | undefined): NonNullable<BrokenRule["marks"]> {
+  if (broken === undefined) return [];
+  const { rule, step, earlierStep, marks } = broken;
+  return (
+    marks ?? [
+      { step, text: `This step breaks the ${rule}.`, isFault: true },
+      ...(earlierStep === undefined
+        ? []
+        : [{ step: earlierStep, text: `Step ${step} contradicts this one.` }]),
+    ]
+  );
+}
 
-const title = "The votes at the end of the run";
+const defaultTitle = "The votes at the end of the run";
 
 export function brokenRuleLines(broken: BrokenRule | undefined): readonly string[] {
   if (broken === undefined) return [];
   const { sentence, votes } = broken;
-  return [sentence, ...(votes ? [`${title}:`, ...sheetText(votes.sheet).map((line) => `  ${line}`)] : [])];
+  if (votes === undefined) return [sentence];
+  return [sentence, `${votes.title ?? defaultTitle}:`, ...sheetText(votes.sheet).map((line) => `  ${line}`)];
 }
 
 export function brokenRuleHtml(broken: BrokenRule | undefined): string {
@@ -20,8 +31,9 @@ export function brokenRuleHtml(broken: BrokenRule | undefined): string {
   const { sentence, votes } = broken;
   const words = `<p><strong>${escapeXml(sentence)}</strong></p>`;
   if (votes === undefined) return words;
-  const alt = describeSheet(votes.sheet).join(" ");
-  return words + imageHtml(drawSheet(votes.sheet, { title, alt, width: 780, values: votes.values }), alt);
+  const { sheet, values, title = defaultTitle } = votes;
+  const alt = describeSheet(sheet).join(" ");
+  return words + imageHtml(drawSheet(sheet, { title, alt, width: 780, values }), alt);
 }
 
 /**
@@ -42,8 +54,9 @@ export function numberedSteps(
     return [
       ...(omitted > 0 ? [`${indent}… ${count(omitted, "step")} omitted …`] : []),
       number + first,
-      ...(step === broken?.step ? [`${indent}✗ This step breaks the ${broken.rule}.`] : []),
-      ...(step === broken?.earlierStep ? [`${indent}! Step ${broken.step} contradicts this one.`] : []),
+      ...marksOf(broken).flatMap((mark) =>
+        mark.step === step ? `${indent}${mark.isFault ? "✗" : "!"} ${mark.text}` : [],
+      ),
       ...others.map((line) => indent + line),
     ];
   });

@@ -276,7 +276,7 @@ export interface FailingRun {
   readonly stepNumbers?: readonly number[];
   /** In a project, the calls, replies and faults of the run, in a few sentences. */
   readonly summary?: readonly string[];
-  /** In a run of Paxos or Multi-Paxos, the first rule that is broken, if the messages show one. */
+  /** In a run of Paxos or Multi-Paxos, the first rule that is broken, if the messages show one. In a project, otherwise the steps that explain the failure. */
   readonly breach?: BrokenRule;
   /** The data for the player, which animates the run. Only a local check adds it, not the grader. @internal */
   readonly playback?: Playback;

@@ -45,9 +45,23 @@ export function excerptOf(moves: readonly Move[], suspects: readonly number[]): 
   // Only the crash says which effects of a step never happened.
   for (const step of shown)
     if (moves[step + 1]?.kind === "crash" && moves[step + 1]!.lane === moves[step]!.lane) shown.add(step + 1);
-  // A single step takes no more lines than the note that it was omitted.
-  return all.filter((step) => shown.has(step) || (shown.has(step - 1) && shown.has(step + 1)));
+  return withoutSingleGaps(moves, shown);
 }
+
+/** The excerpt for a diagnosis that knows which steps matter. The last step shows how long the run went on. */
+export function excerptAround(
+  moves: readonly Move[],
+  marked: readonly number[],
+  context: readonly number[],
+): readonly number[] {
+  const network = moves.findLastIndex(({ kind }) => kind === "network");
+  const causes = marked.flatMap((step) => causalChain(moves, step).slice(0, 2));
+  return withoutSingleGaps(moves, new Set([...context, ...causes, network, moves.length - 1]));
+}
+
+/** A single step takes no more lines than the note that it was omitted. */
+const withoutSingleGaps = (moves: readonly Move[], shown: ReadonlySet<number>): readonly number[] =>
+  [...moves.keys()].filter((step) => shown.has(step) || (shown.has(step - 1) && shown.has(step + 1)));
 
 /** A step, the step that sent its message, and so on. */
 function causalChain(moves: readonly Move[], last: number): readonly number[] {

@@ -1,16 +1,19 @@
 /** Turns the playback of a project's failing run into text that fits a terminal. */
 import { stepLimits } from "../../../engine/check/index.ts";
 import { capitalise, formatCount, formatList, truncate } from "../../../text/index.ts";
+import { applyChanges, expandTrees, formatTree, type Tree } from "../../../figures/index.ts";
 import type { Move, Playback } from "../../../figures/player/index.ts";
-import { stepsIn } from "../../core/broken-rule-report.ts";
+import { marksOf } from "../../core/broken-rule-report.ts";
 import type { FailingRun } from "../../core/exercise.ts";
 import { oneLine } from "../../core/sentences.ts";
-import { excerptOf } from "./excerpt.ts";
+import { excerptAround, excerptOf } from "./excerpt.ts";
 
 /** The number of steps up to which a run is listed in full. */
 const shortRun = 60;
 /** The length at which the sentence about a step is cut off. */
 const maxSentence = 1_200;
+/** The length at which the message of a marked step is cut off. */
+const maxMessage = 4_000;
 /** How much of a step's output is listed. */
 const perStep = { lines: 8, columns: 200 };
 
@@ -29,35 +32,72 @@ export function withClientWording(playback: Playback): Playback {
   return { ...playback, situations };
 }
 
-/**
- * @param summary the run as its clients saw it, which makes up for the steps that are left out.
- * @param suspectCalls the positions, among all calls of the run, of those that the failure is about.
- */
+interface Focus {
+  /** The run as its clients saw it, which makes up for the steps that are left out. */
+  readonly summary: readonly string[];
+  /** The positions, among all calls of the run, of those that the failure is about. */
+  readonly suspectCalls: readonly number[];
+  /** The numbers of the steps that a diagnosis rests on, if it needs no others. */
+  readonly context: readonly number[] | undefined;
+  /** Whether a server's state is small enough to be listed at a marked step. */
+  readonly showsState: boolean;
+}
+
 export function storyOf(
-  { situations, lanes, debug, breach: broken }: Playback,
-  summary: readonly string[],
-  suspectCalls: readonly number[],
+  playback: Playback,
+  { summary, suspectCalls, context, showsState }: Focus,
 ): Pick<FailingRun, "story" | "stepNumbers" | "summary"> {
+  const { situations, lanes, debug, breach: broken } = playback;
   const moves = situations.flatMap((situation) => situation.moves);
   const { landmark, failingStep, inspected } = debug!;
-  const isStalled = landmark !== undefined;
-  const statuses = isStalled ? inspected.map((lane) => finalStatus(moves, lane, lanes[lane]!)) : [];
+  const marks = marksOf(broken);
+  const marked = marks.map(({ step }) => step - 1);
+  const isUnexplained = landmark !== undefined && !marks.some(({ isFault }) => isFault);
+  const statuses = isUnexplained ? inspected.map((lane) => finalStatus(moves, lane, lanes[lane]!)) : [];
   const safeSummary = [...summary, ...statuses].map((line) => oneLine(line, maxSentence));
-  const textOf = ({ text, details }: Move): string =>
-    [oneLine(text, maxSentence), ...outputLines(details?.printed ?? [])].join("\n");
-  if (moves.length <= shortRun) return { story: moves.map(textOf), summary: safeSummary };
-  const suspects = isStalled
-    ? [failingStep - 1, ...inspected.flatMap((lane) => Object.values(lastSteps(moves, lane)))]
-    : [...stepsIn(broken).map((step) => step - 1), ...suspectCalls.map((call) => endOfCall(moves, call))];
-  const shown = excerptOf(
-    moves,
-    suspects.filter((step) => step >= 0),
-  );
-  return {
-    story: shown.map((step) => textOf(moves[step]!)),
-    stepNumbers: shown.map((step) => step + 1),
-    summary: safeSummary,
-  };
+  const trees = marked.length > 0 ? expandTrees(debug!.trees) : [];
+  const textOf = (step: number): string =>
+    [
+      oneLine(moves[step]!.text, maxSentence),
+      ...(marked.includes(step) ? messageLines(moves[step]!, trees) : []),
+      ...(marked.includes(step) && showsState ? stateLines(moves, step, trees) : []),
+      ...outputLines(moves[step]!.details?.printed ?? []),
+    ].join("\n");
+  if (moves.length <= shortRun) return { story: [...moves.keys()].map(textOf), summary: safeSummary };
+  const suspects =
+    landmark === undefined
+      ? [...marked.toSorted((a, b) => a - b), ...suspectCalls.map((call) => endOfCall(moves, call))]
+      : [failingStep - 1, ...marked, ...inspected.flatMap((lane) => Object.values(lastSteps(moves, lane)))];
+  const shown =
+    context === undefined
+      ? excerptOf(
+          moves,
+          suspects.filter((step) => step >= 0),
+        )
+      : excerptAround(
+          moves,
+          marked,
+          context.map((step) => step - 1),
+        );
+  return { story: shown.map(textOf), stepNumbers: shown.map((step) => step + 1), summary: safeSummary };
+}
+
+/** The sentence about a step shortens long fields, which may hold the very values that conflict. */
+function messageLines({ text, details }: Move, trees: readonly Tree[]): readonly string[] {
+  if (!text.includes("…") || details?.input === undefined) return [];
+  return [`The message in full: ${oneLine(formatTree(trees[details.input]!, maxMessage), 2 * maxMessage)}`];
+}
+
+/** A step that does nothing can only be understood from the state that it has found. */
+function stateLines(moves: readonly Move[], step: number, trees: readonly Tree[]): readonly string[] {
+  const { lane, details } = moves[step]!;
+  const changes = moves
+    .slice(0, step + 1)
+    .flatMap((move) => (move.lane === lane && move.details?.state) || []);
+  const state = oneLine(formatTree(applyChanges("null", changes, trees), maxSentence), 2 * maxSentence);
+  const fields = new Set((details?.state ?? []).map(([path]) => path[0] ?? "everything"));
+  const change = fields.size === 0 ? "unchanged" : `${oneLine(formatList(fields))} changed`;
+  return [`State afterwards (${change}): ${state}`];
 }
 
 /** The index of the step in which a call returned or was last retried. A client ignores later replies, so they have no effects. */

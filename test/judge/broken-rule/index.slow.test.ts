@@ -7,35 +7,30 @@ import {
   verdictText,
   type Verdict,
 } from "../../../src/judge/core/index.ts";
-import { answerDeadline, paxosServer, systemsOf } from "../../../src/tools/projects/index.ts";
-import { randomSchedules, recordSchedule } from "../../../src/engine/rounds/index.ts";
+import { paxosServer, systemsOf } from "../../../src/tools/projects/index.ts";
+import { recordSchedule } from "../../../src/engine/rounds/index.ts";
 import { nodes } from "../../../src/protocols/core/index.ts";
 import { inTurn } from "../../support/turns.ts";
 import { plantedBugs } from "../../tools/projects/planted/index.ts";
 import { referenceText, serverIn, solutionText, type Server } from "../../tools/projects/solutions/index.ts";
 import { judgedText } from "../core/from-text.ts";
 import { brokenRules } from "./reference.ts";
-import { answeringItself, bugs } from "./servers.ts";
+import { adversarySchedules, answeringItself, bugs } from "./servers.ts";
 
-/** Runs of the project's adversary. The position of an event stands for the number of its step. */
+/** The position of an event stands for the number of its step. */
 function randomRuns(server: Server, count: number) {
   const systemFor = systemsOf(paxosServer.service, server);
-  const profile = {
-    servers: [3, 5],
-    clients: [4, 6],
-    snapshotEvery: [4],
-    terms: [2, 3, 4],
-    workloads: [["propose"]],
-    read: "propose",
-    electsOnDemand: true,
-    hasCrashes: true,
-    deadline: answerDeadline,
-  };
-  const schedules = randomSchedules(profile, 1);
+  const schedules = adversarySchedules();
   return nodes(count).map((index) => {
     const schedule = schedules.next().value;
-    const { trace, problem } = recordSchedule(systemFor(schedule), schedule);
-    const { broken } = firstBrokenRule(trace, nodes(schedule.servers), (event) => event) ?? {};
+    const { trace, problem, taken } = recordSchedule(systemFor(schedule), schedule);
+    const found = firstBrokenRule({
+      trace,
+      acceptors: nodes(schedule.servers),
+      stepOf: (event) => event,
+      steps: taken,
+    });
+    const broken = typeof found === "string" ? undefined : found.broken;
     return {
       index,
       trace,
@@ -107,6 +102,7 @@ describe("the report on a project", { timeout: 120_000 }, () => {
     const { breach: broken, playback } = runOf(failure(verdict).outcome)!;
 
     expect(broken).toBeUndefined();
+    expect(verdictText(verdict).includes("cannot name a broken rule, because")).toBe(slug === "paxos-server");
     const { label, step } = playback!.debug!.cause!;
     expect(label).toBe("failing reply");
     expect(playback!.situations[step - 1]!.moves[0]!.text).toMatch(/sends .*“reply”/);

@@ -4,21 +4,39 @@ import { brokenRuleHtml, brokenRuleLines } from "../../../src/judge/core/broken-
 import { firstBrokenRule } from "../../../src/judge/broken-rule/index.ts";
 import type { TraceEvent } from "../../../src/engine/sim/index.ts";
 
-type Sent = readonly [from: number, to: number, message: object];
+type Sent =
+  | readonly [from: number, to: number, message: object]
+  | readonly [server: number, "restarts", disk: object];
 
 /** Three servers and a client. Each message is sent in one step and delivered in the next. */
-function brokenRuleIn(...messages: readonly Sent[]) {
-  const events = messages.flatMap(([from, to, message], id): TraceEvent[] => [
-    { kind: "timer", at: 0, node: from, timer: "next" },
-    { kind: "send", at: 0, node: from, id, to, message },
-    { kind: "deliver", at: 0, node: to, id, from, message },
-  ]);
+function diagnosisOf(...messages: readonly Sent[]) {
+  const events = messages.flatMap(([from, to, message], id): TraceEvent[] =>
+    to === "restarts"
+      ? [
+          { kind: "crash", at: 0, node: from },
+          { kind: "start", at: 0, node: from, persisted: message },
+          { kind: "timer", at: 0, node: from, timer: "next" },
+        ]
+      : [
+          // An announcement is an effect of the step that has received the last vote.
+          "value" in message && !("ballot" in message)
+            ? { kind: "persist", at: 0, node: from, value: null }
+            : { kind: "timer", at: 0, node: from, timer: "next" },
+          { kind: "send", at: 0, node: from, id, to, message },
+          { kind: "deliver", at: 0, node: to, id, from, message },
+        ],
+  );
   const trace = { protocol: "Paxos", seed: 1, names: ["A", "B", "C", "the client"], events };
-  return firstBrokenRule(trace, [0, 1, 2], (event) => Math.floor(event / 3) + 1)?.broken;
+  return firstBrokenRule({ trace, acceptors: [0, 1, 2], stepOf: (event) => Math.floor(event / 3) + 1 });
 }
 
-/** Eight messages, with which A and B choose the value at this ballot of A's. Their promises report nothing. */
-const choosing = (ballot: number, value: string): Sent[] =>
+function brokenRuleIn(...messages: readonly Sent[]) {
+  const found = diagnosisOf(...messages);
+  return typeof found === "string" ? undefined : found.broken;
+}
+
+/** Eight messages, with which A and B choose the value at this ballot of A's, or of another proposer's. Their promises report nothing. */
+const choosing = (ballot: number, value: string, proposer = 0): Sent[] =>
   [
     { kind: "prepare" },
     { kind: "promise", accepted: null },
@@ -26,7 +44,7 @@ const choosing = (ballot: number, value: string): Sent[] =>
     { kind: "accepted", value },
   ].flatMap((fields, phase) =>
     [0, 1].map((node): Sent =>
-      phase % 2 === 0 ? [0, node, { ...fields, ballot }] : [node, 0, { ...fields, ballot }],
+      phase % 2 === 0 ? [proposer, node, { ...fields, ballot }] : [node, proposer, { ...fields, ballot }],
     ),
   );
 
@@ -60,13 +78,122 @@ test("a reply counts as a decision only if it goes to a client", () => {
   expect(brokenRuleIn(...choosing(1, "x"), [0, 3, reply])?.rule).toBe("learning rule");
 });
 
+const promiseOfB = (ballot: number, accepted: object | null = null): Sent => [
+  1,
+  2,
+  { kind: "promise", ballot, accepted },
+];
+// A proposer that is not an acceptor cannot answer itself unseen, so these runs get a sheet.
+const lateVoteOfB = choosing(1, "x", 3).at(-1)!;
+const beforeVoteOfB = choosing(1, "x", 3).slice(0, -1);
+
+test("a late vote is traced to the latest promise that it breaks, and not to a restart before that", () => {
+  const broken = brokenRuleIn(
+    ...beforeVoteOfB,
+    promiseOfB(2),
+    [1, "restarts", {}],
+    promiseOfB(3),
+    lateVoteOfB,
+  )!;
+
+  expect(broken.sentence).toMatch(/promised the higher ballot 3 in step 10\.$/);
+  expect(brokenRuleLines(broken).join("\n")).toContain("✗ after promising 3");
+});
+
+test.each([
+  [{ promised: 1 }, true],
+  [{ promised: 2 }, false],
+])("a restart is blamed only if the promise has not survived it: %j", (disk, isBlamed) => {
+  const lines = brokenRuleLines(
+    brokenRuleIn(...beforeVoteOfB, promiseOfB(2), [1, "restarts", disk], lateVoteOfB),
+  );
+
+  expect(lines.filter((line) => line.includes("restarted"))).toHaveLength(isBlamed ? 2 : 0);
+});
+
+test("a repeated vote is accused only if it displaces a higher one", () => {
+  const run: Sent[] = [
+    ...choosing(1, "x"),
+    [2, 1, { kind: "prepare", ballot: 2 }],
+    [2, 2, { kind: "promise", ballot: 2, accepted: null }],
+    [0, 2, { kind: "promise", ballot: 2, accepted: { ballot: 1, value: "x" } }],
+    [2, 1, { kind: "accept", ballot: 2, value: "x" }],
+    [1, 2, { kind: "accepted", ballot: 2, value: "x" }],
+    lateVoteOfB,
+  ];
+
+  expect(brokenRuleIn(...run, promiseOfB(3, { ballot: 2, value: "x" }))).toBeUndefined();
+  expect(brokenRuleIn(...run, promiseOfB(3, { ballot: 1, value: "x" }))).toMatchObject({
+    rule: "accept rule",
+    step: 14,
+    earlierStep: 13,
+  });
+});
+
+test("a proposer that adopts one of a ballot's two values gets no red mark", () => {
+  const broken = brokenRuleIn(
+    ...choosing(1, "x", 3),
+    [3, 1, { kind: "accept", ballot: 1, value: "y" }],
+    [1, 3, { kind: "accepted", ballot: 1, value: "y" }],
+    [3, 0, { kind: "prepare", ballot: 2 }],
+    [0, 3, { kind: "promise", ballot: 2, accepted: { ballot: 1, value: "x" } }],
+    [1, 3, { kind: "promise", ballot: 2, accepted: { ballot: 1, value: "y" } }],
+    [3, 0, { kind: "accept", ballot: 2, value: "x" }],
+  )!;
+
+  expect(broken.votes!.sheet.columns.map(({ fault }) => fault?.kind)).toEqual(["two values", undefined]);
+});
+
+test("a wrong decision is explained by the votes that the learner has received", () => {
+  const broken = brokenRuleIn(
+    ...choosing(1, "x").slice(0, -1),
+    ...choosing(2, "x")
+      .with(2, [0, 0, { kind: "promise", ballot: 2, accepted: { ballot: 1, value: "x" } }])
+      .toSpliced(6, 1),
+    [0, 3, { kind: "reply", result: "x" }],
+  );
+
+  expect(broken?.sentence).toContain(
+    'received for "x" at 2 are from B. The vote that it received from A in step 7 was for "x" at 1.',
+  );
+});
+
+test("a vote that a proposer casts without a message and then forgets leaves two rules to choose from", () => {
+  const broken = brokenRuleIn(
+    ...choosing(1, "x").filter(([from, to]) => from !== to),
+    [0, 3, { kind: "reply", result: "x" }],
+    [0, "restarts", {}],
+    [2, 0, { kind: "prepare", ballot: 2 }],
+    [0, 2, { kind: "promise", ballot: 2, accepted: null }],
+  )!;
+
+  expect(broken.sentence).toMatch(/^The promise rule or the learning rule is broken.*in step 6\.$/);
+  expect(broken.marks!.map(({ step, isFault }) => [step, isFault])).toEqual([
+    [8, undefined],
+    [3, undefined],
+    [5, undefined],
+  ]);
+});
+
+test("a wrong announcement is blamed on the server that counted the votes, not on the one that believes it", () => {
+  const broken = brokenRuleIn(
+    ...choosing(1, "x").slice(0, -1),
+    [0, 2, { kind: "chosen", value: "x" }],
+    [2, 3, { kind: "reply", result: "x" }],
+  );
+
+  expect(broken?.sentence).toMatch(/^The learning rule is broken in step 8: A announces "x"/);
+});
+
 test.each([
   ["a further field", { kind: "accepted", ballot: 2, value: "y", ok: false }],
   ["a ballot of another form", { kind: "prepare", ballot: "2-A" }],
   ["an infinite ballot", { kind: "prepare", ballot: { round: -Infinity, node: 0 } }],
   ["a proposal below every prepare, as in a fast ballot", { kind: "accept", ballot: 0, value: "z" }],
-])("nobody is accused in a run that has %s", (_, message) => {
-  expect(brokenRuleIn(...choosing(1, "x"), ...choosing(2, "y"), [2, 0, message])).toBeUndefined();
+])("a reason takes the place of a rule in a run that has %s", (_, message) => {
+  expect(diagnosisOf(...choosing(1, "x"), ...choosing(2, "y"), [2, 0, message])).toMatch(
+    /does not have the fields|fast ballot/,
+  );
 });
 
 test("whatever the servers send, a broken rule can be printed and drawn", () => {

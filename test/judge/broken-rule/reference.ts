@@ -11,6 +11,7 @@ interface Message extends Vote {
   kind: string;
   accepted: Vote | null;
   result: string;
+  operation: { value: string };
   /** Its sender. */
   node: number;
   to: number;
@@ -63,6 +64,9 @@ function ruleBrokenBy(
   }
   if (kind === "accept") {
     if (all("accept").some((one) => one.value !== value)) return "unique-ballot";
+    const isAskedFor = past.some((one) => one.kind === "call" && one.operation.value === value);
+    if (!isAskedFor && !past.some((one) => one.kind === "accept" && one.value === value))
+      return "value-selection";
     const promises = delivered.filter(
       (one) => one.kind === "promise" && one.to === node && sameBallot(one.ballot, ballot),
     );

@@ -1,5 +1,24 @@
+import { randomSchedules } from "../../../src/engine/rounds/index.ts";
+import { answerDeadline } from "../../../src/tools/projects/index.ts";
 import { plantIn } from "../../tools/projects/planted/bug.ts";
 import { solutionText } from "../../tools/projects/solutions/index.ts";
+
+/** Schedules like those of the project's adversary. */
+export const adversarySchedules = () =>
+  randomSchedules(
+    {
+      servers: [3, 5],
+      clients: [4, 6],
+      snapshotEvery: [4],
+      terms: [2, 3, 4],
+      workloads: [["propose"]],
+      read: "propose",
+      electsOnDemand: true,
+      hasCrashes: true,
+      deadline: answerDeadline,
+    },
+    1,
+  );
 
 const correct = solutionText("class-paxos");
 const bug = plantIn("paxos-server", correct);
@@ -83,8 +102,13 @@ export const bugs = [
     hint: 8,
   },
   {
+    ...bug("safety", "proposes a placeholder", ["highest?.value ?? this.wanted!", 'highest?.value ?? ""']),
+    says: /^The value-selection rule .* proposes "" at .*, a value that no client has asked for/,
+    hint: 5,
+  },
+  {
     ...bug("safety", "replies after one vote", ["if (this.voters.size < this.quorum) return;", ""]),
-    says: /^The learning rule .* which no quorum has accepted at one ballot\. That value has 1 vote at/,
+    says: /^The learning rule .* which no quorum has accepted at one ballot\. The votes that it has received for "\w" at \S+ are from server \d\.$/,
     hint: 2,
   },
 ];

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { bugs } from "../../../judge/broken-rule/servers.ts";
+import { stuckBugs } from "../../../judge/broken-rule/stuck-servers.ts";
 import { fillEditor } from "../../../support/browser.ts";
 import { debugProject } from "../project-page.ts";
 import { describeLab } from "./suite.ts";
@@ -40,4 +41,17 @@ describeLab("a project in the lab", (visit) => {
       await page.getByText("Hint 7: the promise rule and the accept rule").waitFor();
     },
   );
+
+  test("says where Paxos is stuck, and opens the run at that step", { timeout: 300_000 }, async () => {
+    const page = await visit.open("/exercises/paxos-server");
+    const { text } = stuckBugs.find(({ name }) => name === "class: compares a round with a ballot")!;
+    await fillEditor(page.locator(".cm-content"), text);
+    await page.getByRole("button", { name: /^Check/ }).click();
+
+    const sentence = await page.getByText(/^Server \d had promises/).innerText({ timeout: 200_000 });
+    await page.getByRole("img", { name: /^A vote sheet.*no accept/ }).waitFor();
+    expect(await page.locator(".narration").innerText()).toMatch(
+      new RegExp(`^${/step (\d+)/.exec(sentence)![1]}\\. .*A quorum has now promised`),
+    );
+  });
 });

@@ -63,7 +63,7 @@ function caseHtml(result: CaseResult, isOpen: boolean, draw: DrawRun): string {
     (run?.summary === undefined
       ? ""
       : `<p>${summaryTitle}</p><ol>${run.summary.map((line) => `<li>${escapeHtml(line)}</li>`).join("")}</ol>`) +
-    (run === null
+    (run === null || (run.story.length === 0 && run.playback === undefined)
       ? ""
       : `<details><summary>${run.isBeginning ? "The beginning of the failing run" : "The failing run"}</summary>${(run.stepNumbers === undefined ? draw : givenRun)({ isShortest: false, ...run })}</details>`) +
     `</details></li>`

@@ -64,6 +64,7 @@ export {
   type Outcome,
   type Fault,
   isPass,
+  hasManyFailures,
   earnedPoints,
   type TextOptions,
   capText,

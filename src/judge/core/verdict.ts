@@ -85,7 +85,7 @@ export interface TextOptions {
    * failing that, has a run. Default: `all`.
    */
   readonly details?: "all" | "first";
-  /** Shows only the first failed check in detail and, if several fail, omits those that passed. @internal */
+  /** If {@link hasManyFailures}, shows only the first in detail, and omits the checks that passed. @internal */
   readonly isBrief?: boolean;
 }
 
@@ -122,6 +122,9 @@ export function capText(verdict: Verdict): string | null {
 const isWrong = ({ outcome }: Pick<CaseResult, "outcome">): boolean =>
   outcome.kind === "failed" || outcome.kind === "misbehaved";
 
+/** Two failures are usually one mistake and the run in which it does harm, which belong together. */
+export const hasManyFailures = ({ cases }: Verdict): boolean => cases.filter(isWrong).length > 2;
+
 /** Whether this is a bonus stage that has not been earned. Most learners never attempt it, so it is not presented as a failure. */
 export const isOffer = (one: CaseResult): boolean => one.of === 0 && isWrong(one);
 
@@ -136,8 +139,9 @@ export function verdictText(
   const wrong = cases.filter((one) => isWrong(one) && !isOffer(one));
   const first = [wrong[0], harmfulCase(wrong) ?? wrong.find(({ outcome }) => runOf(outcome) !== null)];
   const shown = details === "all" ? wrong : wrong.filter((one) => first.includes(one));
-  const detailed = isBrief ? wrong.slice(0, 1) : shown;
-  const listed = cases.filter(({ outcome }) => !isBrief || wrong.length < 2 || outcome.kind !== "passed");
+  const isCut = isBrief && hasManyFailures(verdict);
+  const detailed = isCut ? wrong.slice(0, 1) : shown;
+  const listed = cases.filter(({ outcome }) => !isCut || outcome.kind !== "passed");
   const lines = listed.flatMap((one) =>
     detailed.includes(one)
       ? caseText(one, detailed.slice(0, detailed.indexOf(one)))
@@ -149,7 +153,7 @@ export function verdictText(
     headline(verdict),
     ...(cap === null ? [] : ["", cap]),
     ...(verdict.behavesLike === null ? [] : ["", behavesLikeText(verdict.behavesLike)]),
-    ...(isBrief || wrong.length < 2 ? [] : ["", `Start with this check: ${wrong[0]!.name}.`]),
+    ...(isCut || wrong.length < 2 ? [] : ["", `Start with this check: ${wrong[0]!.name}.`]),
     "",
     ...lines,
     ...(remarks.length === 0 ? [] : ["", ...remarks]),

@@ -3,7 +3,15 @@ import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { playbackHtml } from "../../figures/index.ts";
-import { catalogued, inDisplayOrder, isPass, runOf, verdictHtml, type Verdict } from "../core/index.ts";
+import {
+  catalogued,
+  hasManyFailures,
+  inDisplayOrder,
+  isPass,
+  runOf,
+  verdictHtml,
+  type Verdict,
+} from "../core/index.ts";
 import {
   isSamePath,
   makeFolder,
@@ -64,11 +72,10 @@ export async function withRunPage(checked: Checked): Promise<Checked> {
   return withRemarks(checked, [remark]);
 }
 
-/** A project's failing run in the player, or all the failures of an exercise that has several. */
+/** A project's failing run in the player, or all the failures of an exercise that has many. */
 function pageContent(verdict: Verdict): { html: string; title: string; purpose: string } | null {
   if (catalogued(verdict.exercise).isProject !== true) {
-    const failed = verdict.cases.filter(({ outcome }) => ["failed", "misbehaved"].includes(outcome.kind));
-    if (failed.length < 2) return null;
+    if (!hasManyFailures(verdict)) return null;
     const html = verdictHtml(verdict, { details: "first" });
     return { html, title: "all failures", purpose: "see the other failures and their runs" };
   }

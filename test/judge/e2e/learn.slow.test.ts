@@ -4,7 +4,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { catalogue } from "../../../src/judge/core/index.ts";
 import { shellArgument } from "../../../src/text/index.ts";
 import { needs, whyNoProgram } from "../../support/needs.ts";
 import { program } from "../../support/program.ts";
@@ -79,7 +78,7 @@ describe("paxoslab learn in a terminal", needs(whyNoProgram("tmux")), () => {
     await waitForText("Hint 1: ");
     await copyFile(join(root, "solutions/acceptor/acceptor.ts"), file);
     await waitForText("All checks passed");
-    await waitForText(`1 of ${catalogue.length} exercises passed`);
+    await waitForText("1 of 6 on the path passed");
 
     await press("s");
     await waitForText("and why it is correct");

@@ -49,7 +49,7 @@ it.each(coreSteps.filter((step) => !/^\d/.test(step)))(
 
 it("paxoslab check writes the failures that it only lists to a page", async () => {
   const [, page] = /open (.*) in a browser/.exec(await printed(await stub))!;
-  expect(await readFile(page!, "utf8")).toContain("The failing run");
+  expect(await readFile(page!, "utf8")).toContain("parseBallot(");
 });
 
 it("paxoslab check names the next step after a pass", async () => {

@@ -40,7 +40,15 @@ export const correctSolutions: readonly CorrectSolution[] = [
     name: `the reference of ${project}`,
     server: serverIn(referenceText(project)),
   })),
-  ...["plain-paxos", "learning-paxos", "two-phase-paxos", "fast-ballot-paxos", "class-paxos"].map((name) => ({
+  ...[
+    "plain-paxos",
+    "learning-paxos",
+    "two-phase-paxos",
+    "fast-ballot-paxos",
+    "class-paxos",
+    "local-paxos",
+    "numbered-paxos",
+  ].map((name) => ({
     project: "paxos-server" as const,
     name,
     server: serverIn(solutionText(name)),

@@ -7,7 +7,7 @@ export { parseSchedule, ScheduleError, scheduleLimits } from "./parse.ts";
 export { recordSchedule, runSchedule, type RecordedRun } from "./run.ts";
 export { alone, messageStorm, type Period, type Round, type Schedule } from "./schedule.ts";
 export { passesUnguarded, randomSchedules, shrinkRandomSchedule, trySchedule } from "./search.ts";
-export { scriptOf, withScript } from "./script.ts";
+export { scriptOf } from "./script.ts";
 export { shrinkSchedule } from "./shrink.ts";
 export type { ModelReferee, System, Workload } from "./system.ts";
 export type { Problem } from "./world.ts";

@@ -1,9 +1,7 @@
-// Converts between schedules and the scripts of the model checker, which name every message and timer.
+// Converts a run into a script of the model checker, which names every message and timer.
 import {
-  isStartCrash,
   eachOutcome,
   sameData,
-  type Input,
   type NodeId,
   type Protocol,
   type ProtocolTypes,
@@ -11,9 +9,7 @@ import {
   type ScriptAction,
 } from "../../protocols/core/index.ts";
 import type { StepTaken, TraceEvent } from "../sim/index.ts";
-import { recordSchedule, type RecordedRun } from "./run.ts";
-import type { Schedule, SingleStep } from "./schedule.ts";
-import type { System } from "./system.ts";
+import type { RecordedRun } from "./run.ts";
 
 type Action = ScriptAction<ProtocolTypes>;
 
@@ -82,50 +78,4 @@ function outcomeOf(
     if (sameData(result, transition)) break;
   }
   return outcome;
-}
-
-/** No counterexample of a small model has more messages in flight to one server, or more timers. */
-const maxIndex = 50;
-
-/**
- * Extends a schedule by the actions that a script lets servers take. It ends before the first action that is impossible.
- *
- * @param script without requests, which the schedule must have put in flight as calls.
- */
-export function withScript(system: System, base: Schedule, script: Script<ProtocolTypes>): Schedule {
-  const startCrashes = script.filter(isStartCrash).map(({ node, startEffects }) => ({ node, startEffects }));
-  const schedule = startCrashes.length === 0 ? base : { ...base, startCrashes };
-  const rounds = [...schedule.rounds];
-  for (const action of script.slice(startCrashes.length)) {
-    const step = stepFor(system, { ...schedule, rounds }, action);
-    if (step === null) break;
-    const crashAfter = "crashAfter" in action ? action.crashAfter : undefined;
-    rounds.push(crashAfter === undefined ? step : { ...step, crashAfter });
-  }
-  return { ...schedule, rounds };
-}
-
-/** Finds the position of a message or a timer by trying each one. */
-function stepFor(system: System, schedule: Schedule, action: Action): SingleStep | null {
-  if (action.kind === "crash" || action.kind === "restart")
-    return { kind: "step", action: action.kind, node: action.node };
-  if (action.kind !== "deliver" && action.kind !== "timer") return null;
-  const [node, wanted]: [NodeId, Input<ProtocolTypes>] =
-    action.kind === "timer"
-      ? [action.node, { kind: "timer", timer: action.timer }]
-      : [action.to, { kind: "message", from: action.from, message: action.message }];
-  const before = recordSchedule(system, schedule).trace.events.length;
-  for (let index = 0; index < maxIndex; index++) {
-    const step = { kind: "step", action: action.kind, node, index } as const;
-    const event = recordSchedule(system, { ...schedule, rounds: [...schedule.rounds, step] }).trace.events[
-      before
-    ];
-    if (event?.kind === "timer" && sameData({ kind: "timer", timer: event.timer }, wanted)) return step;
-    if (
-      event?.kind === "deliver" &&
-      sameData({ kind: "message", from: event.from, message: event.message }, wanted)
-    )
-      return step;
-  }
-  return null;
 }

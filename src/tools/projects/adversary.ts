@@ -19,6 +19,8 @@ export interface Adversary {
   /** The clusters that the branching search explores in turn, each from scratch and with its own budget. */
   readonly clusters?: readonly (Pick<Schedule, "servers" | "clients" | "snapshotEvery"> & {
     readonly steps: number;
+    /** The search begins just before the last of this many ballots that gains a digit, such as round 10 or 100. */
+    readonly ballots?: number;
   })[];
 }
 
@@ -66,9 +68,9 @@ export function* attack(
   }
   const { branches, dismissed, isBlind } = branching;
   // `formatCount` needs `Intl`, which the QuickJS sandbox lacks.
-  const tried = branches === 0 || isBlind ? "" : ` and ${branches.toLocaleString("en")} branches`;
+  const tried = (isBlind ? runs : runs + branches).toLocaleString("en");
   return [
-    `No failure in ${runs.toLocaleString("en")} adversarial runs${tried} with seed ${seed}.`,
+    `No failure in ${tried} adversarial runs with seed ${seed}.`,
     ...(isBlind ? [blindness] : []),
     ...(dismissed > 0 ? [unconfirmed] : []),
   ];
@@ -103,10 +105,10 @@ export function* shortFailure(
 }
 
 const unconfirmed =
-  "Some branches failed, but passed when they were replayed, so they do not count. Either `step` changes its state in place or keeps data outside it, or the search has a bug.";
+  "Some runs failed, but passed when they were replayed, so they do not count. Either `step` changes its state in place or keeps data outside it, or the search has a bug.";
 
 const blindness =
-  "The search that branches from new situations could not get your servers to answer a call, so its time went to the other runs, which find fewer subtle bugs.";
+  "The more thorough of the two searches could not get your servers to answer a call, so its time went to purely random runs, which find fewer subtle bugs.";
 
 /** The branching search in one cluster after another. */
 class Branching {
@@ -149,8 +151,8 @@ class Branching {
 
   #nextCluster(): { search: BranchingSearch; steps: number } {
     const { clusters = [], profile } = this.#adversary;
-    const { steps, ...size } = clusters[this.#clusters++ % clusters.length]!;
+    const { steps, ballots, ...size } = clusters[this.#clusters++ % clusters.length]!;
     const empty: Schedule = { version: 1, ...size, seed: this.#seeds.integer(0, 2 ** 31 - 1), rounds: [] };
-    return { search: new BranchingSearch(this.#systemFor(empty), empty, profile), steps };
+    return { search: new BranchingSearch(this.#systemFor(empty), empty, profile, ballots), steps };
   }
 }

@@ -1,6 +1,5 @@
 import { nodes } from "../../protocols/core/index.ts";
 import { consensusService as service } from "./consensus.ts";
-import { searchExhaustively } from "./exhaustive.ts";
 import { answerDeadline, type Project } from "./project.ts";
 import {
   blackout,
@@ -66,6 +65,7 @@ const stages: readonly StagePlan[] = [
     points: 2,
     why: "An adversary picks the order of messages, timers and crashes. No order may lead to two different values. This stage also tries unusual values.",
     scenarios: awkwardProposals,
+    isMostlySearch: true,
     adversary: {
       profile: {
         servers: [3, 5],
@@ -79,15 +79,19 @@ const stages: readonly StagePlan[] = [
         deadline: answerDeadline,
       },
       steps: 150_000,
-      clusters: [3, 5, 3, 3, 3, 5, 3].map((servers) => ({
-        servers,
-        clients: 3,
-        snapshotEvery: 4,
-        steps: 200_000,
-      })),
+      clusters: [
+        { servers: 3 },
+        { servers: 3, steps: 60_000, ballots: 12 },
+        { servers: 5 },
+        { servers: 3, steps: 70_000, ballots: 102 },
+        { servers: 3 },
+        { servers: 5 },
+        { servers: 3 },
+        { servers: 5, steps: 100_000, ballots: 12 },
+        { servers: 3, steps: 120_000 },
+      ].map((cluster) => ({ clients: 3, snapshotEvery: 4, steps: 200_000, ...cluster })),
     },
     workloads: [manyProposers(20), generatedProposals, releasedPaxosRuns],
-    exhaustive: searchExhaustively,
   },
   {
     id: "decides-in-two-message-delays",

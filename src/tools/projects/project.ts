@@ -41,8 +41,8 @@ export interface Project {
 
 /** Scripted runs that depend on the seed or would take too long across the border of a sandbox, so only the search runs them. */
 export interface ScriptedWorkload {
-  /** A noun phrase for the message of a pass. */
-  readonly covers: string;
+  /** A noun phrase for the message of a pass, unless the runs have nothing of their own to tell a student about. */
+  readonly covers?: string;
   readonly schedules: (seed: number) => readonly Schedule[];
 }
 
@@ -57,12 +57,12 @@ export interface Stage {
   readonly isBonus?: boolean;
   /** Fixed schedules that take few steps, cheapest first. */
   readonly scenarios: readonly Schedule[];
+  /** The scenarios take so little of the time that a display of progress should ignore them. */
+  readonly isMostlySearch?: boolean;
   /** They run after the adversary, whose failing runs are shorter. */
   readonly workloads?: readonly ScriptedWorkload[];
-  /** The exhaustive search alone. It yields the steps taken since it last yielded, and returns a failing schedule or what it covered. */
-  readonly exhaustive?: (server: ServerFactory) => Generator<number, Schedule | readonly string[]>;
   /**
-   * Runs the scenarios and then the stage's adversary, workloads and exhaustive search, if it has any, and shrinks the first failure. It
+   * Runs the scenarios and then the stage's adversary and workloads, if it has any, and shrinks the first failure. It
    * yields every few milliseconds, so that the caller can show progress or pause.
    */
   search(server: ServerFactory, options?: SearchOptions): Generator<SearchProgress, SearchResult>;
@@ -77,12 +77,10 @@ export interface SearchOptions {
    */
   readonly steps?: number;
   readonly effort?: number;
-  /** For a caller that runs {@link Stage.exhaustive} itself. */
-  readonly skipsExhaustive?: boolean;
 }
 
 export interface SearchProgress {
-  readonly phase: "scenarios" | "random runs" | "exhaustive search" | "shrinking";
+  readonly phase: "scenarios" | "random runs" | "shrinking";
   /** The steps of servers so far, and roughly how many the search takes if it finds nothing. */
   readonly steps: number;
   readonly budget: number;

@@ -15,11 +15,8 @@ const writes = [
   literal("put", "01", ""),
 ];
 
-const covers = "the runs of earlier releases";
-
 /** @param others further runs, which depend on the project. */
 export const releasedStoreRuns = (servers: number, others: readonly Schedule[]): ScriptedWorkload => ({
-  covers,
   schedules: () => [
     ...[[], [outage(servers)]].map((faults) =>
       scenario(servers, [answers([...reads, ...writes]), ...faults, answers(reads)]),
@@ -32,7 +29,6 @@ export const releasedStoreRuns = (servers: number, others: readonly Schedule[]):
 export const putsOnly = ["put x", "put y", "put x", "get y", "put y"];
 
 export const releasedPaxosRuns: ScriptedWorkload = {
-  covers,
   schedules: () =>
     ["", "constructor", "01"].map((value) => calm(3, { write: literal("propose", value), read: "propose" })),
 };

@@ -24,9 +24,9 @@ export function stageOf(service: Service, plan: StagePlan): Stage {
 
 function* search(
   service: Service,
-  { scenarios, workloads = [], adversary, exhaustive }: StagePlan,
+  { scenarios, workloads = [], adversary }: StagePlan,
   server: ServerFactory,
-  { seed = 1, steps: wanted, effort = 1, skipsExhaustive = false }: SearchOptions,
+  { seed = 1, steps: wanted, effort = 1 }: SearchOptions,
 ): Generator<SearchProgress, SearchResult> {
   const systemFor = systemsOf(service, server);
   const budget = adversary === undefined ? 0 : (wanted ?? effort * budgetOf(adversary));
@@ -70,12 +70,7 @@ function* search(
       yield progress("scenarios", result.steps);
       if (result.problem !== null) return yield* failing(shrinkSchedule(systemFor, schedule));
     }
-    coverage.push(`Scripted runs covered ${workloads.map(({ covers }) => covers).join("; ")}.`);
+    coverage.push(`Scripted runs covered ${workloads.flatMap(({ covers }) => covers ?? []).join("; ")}.`);
   }
-  const found =
-    exhaustive === undefined || skipsExhaustive
-      ? []
-      : yield* reporting("exhaustive search", exhaustive(server));
-  if ("rounds" in found) return yield* failing(shrinkSchedule(systemFor, found));
-  return { schedule: null, steps, coverage: [...coverage, ...found] };
+  return { schedule: null, steps, coverage };
 }

@@ -165,7 +165,7 @@ function stringsAsData(servers: number, strings: readonly string[]): Schedule {
 export const awkwardData = (servers: number): Schedule => stringsAsData(servers, awkwardStrings);
 
 export const generatedData = (servers: number): ScriptedWorkload => ({
-  covers: "keys and values that are empty, long, numeric, inherited by every object or nearly identical",
+  covers: 'unusual keys and values, such as "", "01", "constructor" and very long or nearly identical ones',
   schedules: (seed) => [stringsAsData(servers, generatedStrings(seed))],
 });
 
@@ -210,7 +210,7 @@ const firstProposal = (value: string): readonly Schedule[] =>
 export const awkwardProposals: readonly Schedule[] = awkwardStrings.flatMap(firstProposal);
 
 export const generatedProposals: ScriptedWorkload = {
-  covers: "values that are empty, long, numeric or inherited by every object",
+  covers: 'unusual values, such as "", "01", "constructor" and very long ones',
   schedules: (seed) => [
     ...generatedStrings(seed).map((value, index) => firstProposal(value)[index % 3]!),
     // Servers that keep the decision on disk never adopt it from a promise after a power failure, so it needs a rival too.

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { Archive } from "../../../src/engine/rounds/branching/archive.ts";
 import { orderOf, shapeOf, tracer, writesIn } from "../../../src/engine/rounds/branching/fingerprints.ts";
+import { beforeLongerBallot } from "../../../src/engine/rounds/branching/high-ballots.ts";
 import { modeOf } from "../../../src/engine/rounds/branching/modes.ts";
 import { Mover } from "../../../src/engine/rounds/branching/moves.ts";
 import { OldMessages } from "../../../src/engine/rounds/branching/old-messages.ts";
@@ -43,6 +44,24 @@ test.each(["does not persist its promise", "plain-paxos: counts promises of an e
     expect(runSchedule(system, schedule).problem).toEqual({ kind: "not linearizable" });
   },
 );
+
+test.each([
+  ["class-paxos", 12, [{ round: 9 }, { round: 8 }]],
+  ["the reference of paxos-server", 102, [{ round: 99 }, { round: 98 }]],
+  ["numbered-paxos", 102, [99, 96]],
+  ["class-paxos", 5, []],
+])("beforeLongerBallot lets %s begin %d ballots, and finds the promises %j", (name, ballots, promises) => {
+  const { system, empty, profile } = setUp(correctSolutions.find((one) => one.name === name)!);
+  const run = new BranchingRun(system, empty, profile, modeOf(empty, profile));
+  run.start();
+
+  const disks = beforeLongerBallot(run, ballots).map((restore) => {
+    restore();
+    return run.outlooks[2]!.disk;
+  });
+
+  expect(disks).toMatchObject(promises.map((promised) => ({ promised })));
+});
 
 test.each(["raft", "viewstamped", "plain-paxos"])(
   "a run of %s that is taken back to random checkpoints ends like a replay of its schedule",

@@ -7,8 +7,8 @@ test("BranchingSearch plays the recorded rounds in every mode", () => {
 
   expect(digests).toMatchInlineSnapshot(`
     [
-      "Paxos, 3 servers: 999da73af80c",
-      "forgetful Paxos, 5 servers: 5a4022884508",
+      "Paxos, 3 servers: 33aeacfb1fea",
+      "forgetful Paxos, 5 servers: ff823fa4938f",
       "Raft, 5 servers: 2061d1aeae8e",
       "forgetful Raft, 3 servers: a17d1edd7512",
       "model of a register: 6329e7526465",

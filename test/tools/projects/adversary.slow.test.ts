@@ -17,11 +17,11 @@ const adversary = {
 const coverageOf = (server: ServerFactory, budget: number) =>
   finish(attack(systemsOf(replicatedStore.service, server), adversary, 7, budget));
 
-test("attack reports its runs, its branches and its seed", () => {
+test("attack reports its runs and its seed", () => {
   const { server } = correctSolutions.find(({ name }) => name === "raft")!;
 
   expect(coverageOf(server, 5_000)).toEqual([
-    expect.stringMatching(/^No failure in \d+ adversarial runs? and \d+ branches with seed 7\.$/),
+    expect.stringMatching(/^No failure in \d+ adversarial runs with seed 7\.$/),
   ]);
 });
 

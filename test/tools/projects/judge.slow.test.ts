@@ -1,21 +1,17 @@
 import { expect, test } from "vitest";
-import { searchExhaustively } from "../../../src/tools/projects/exhaustive.ts";
-import { paxosServer, replay, type Schedule, type ServerFactory } from "../../../src/tools/projects/index.ts";
+import { paxosServer, readSchedule, replay } from "../../../src/tools/projects/index.ts";
 import { inTurn } from "../../support/turns.ts";
-import { finish, judge } from "./judge.ts";
+import { judge } from "./judge.ts";
 import { plantedBugs } from "./planted/index.ts";
 import { kvServerBugs } from "./planted/kv-server.ts";
-import { correctSolutions } from "./solutions/index.ts";
+import { correctSolutions, referenceText, serverIn } from "./solutions/index.ts";
 import { variantsOfReferences } from "./variants.ts";
 
 const bugNamed = (part: string) => plantedBugs.find(({ name }) => name.includes(part))!;
 
-// The exhaustive search of the Paxos project has no small budget, so it has its own tests below.
-const others = [...correctSolutions, ...variantsOfReferences].filter(
-  ({ project }) => project !== "paxos-server",
-);
+const correct = [...correctSolutions, ...variantsOfReferences];
 
-test.each(inTurn(others))("the project judge passes the correct solution $name", ({ project, server }) => {
+test.each(inTurn(correct))("the project judge passes the correct solution $name", ({ project, server }) => {
   expect(judge(project, server, { steps: 5_000 }).failed?.failure.sentence).toBeUndefined();
 });
 
@@ -75,34 +71,42 @@ test.each(
   expect(judge(project, server).failed?.failure.kind).toBe("safety");
 });
 
-test("a counterexample of the exhaustive search becomes a schedule", () => {
-  const { server } = bugNamed("takes a majority for a fast quorum");
-  const schedule = finish(searchExhaustively(server)) as Schedule;
-  expect(replay(paxosServer, server, schedule)?.sentence).toContain("Two different values were chosen");
+test.each(
+  inTurn([
+    "local-paxos: counts its own vote of an earlier ballot",
+    "numbered-paxos: lowers its promise to its own ballot",
+    "local-paxos: keeps the other voters of an earlier ballot",
+    "class-paxos: compares an accept with its promise as text",
+    "local-paxos: compares a prepare with its promise as text",
+    "numbered-paxos: compares reported ballots as two digits",
+  ]),
+)("the grader's seed finds the Paxos bug “%s”", (name) => {
+  expect(judge("paxos-server", bugNamed(name).server).failed?.failure.kind).toBe("safety");
 });
 
-test("the exhaustive search ends for a server that queues its calls", () => {
-  const { server } = variantsOfReferences.find(
-    ({ project, name }) => project === "paxos-server" && name.includes("batches"),
-  )!;
-  expect(finish(searchExhaustively(server))).toContainEqual(expect.stringContaining("is safe"));
-});
+test("a saved failure that consists of single steps fails until its bug is fixed", () => {
+  const call = (node: number) => ({ kind: "step", action: "call", node, client: node, operation: "propose" });
+  const deliver = (node: number, index: number) => ({ kind: "step", action: "deliver", node, index });
+  const rounds = [
+    ...[0, 1].map(call),
+    ...[0, 2, 0, 1].map((node) => deliver(node, 0)),
+    { kind: "step", action: "timer", node: 1, index: 0 },
+    deliver(2, 1),
+    deliver(1, 1),
+    deliver(0, 2),
+    deliver(1, 1),
+  ];
+  const saved = readSchedule(paxosServer, {
+    version: 1,
+    servers: 3,
+    clients: 2,
+    snapshotEvery: 4,
+    seed: 1,
+    rounds,
+  });
 
-test("a correct design with infinitely many states passes the exhaustive search, which says that it did not finish", () => {
-  const { server } = correctSolutions.find(({ project }) => project === "paxos-server")!;
-  // The servers bounce a counter back and forth forever.
-  const restless: ServerFactory = (options) => {
-    const protocol = server(options);
-    return {
-      ...protocol,
-      step(state, input, context) {
-        if (input.kind === "message" && typeof input.message === "number")
-          return { state, effects: [{ kind: "send", to: input.from, message: input.message + 1 }] };
-        const { state: next, effects } = protocol.step(state, input, context);
-        const serves = input.kind === "start" && context.self === 0;
-        return { state: next, effects: serves ? [...effects, { kind: "send", to: 1, message: 0 }] : effects };
-      },
-    };
-  };
-  expect(finish(searchExhaustively(restless))).toEqual([expect.stringContaining("did not finish")]);
+  expect(replay(paxosServer, bugNamed("takes a majority for a fast quorum").server, saved)?.kind).toBe(
+    "safety",
+  );
+  expect(replay(paxosServer, serverIn(referenceText("paxos-server")), saved)).toBeNull();
 });

@@ -5,7 +5,11 @@ import type { Occasional, Tuning } from "./tuning.ts";
 export type Habits = ReturnType<typeof drawHabits>;
 
 /** The weights of the moves in one branch, and its probabilities. As in `drawRates`, each fault is absent from many branches. */
-export function drawHabits(random: Random, { weights, habits }: Tuning, { hasCrashes, workloads }: Profile) {
+export function drawHabits(
+  random: Random,
+  { weights, duels, habits }: Tuning,
+  { hasCrashes, workloads }: Profile,
+) {
   const sometimes = ({ share, values }: Occasional): number => occasionalRates(random)(share, ...values);
   return {
     weights: {
@@ -16,6 +20,8 @@ export function drawHabits(random: Random, { weights, habits }: Tuning, { hasCra
       resume: sometimes(weights.resume),
       reboot: hasCrashes ? sometimes(weights.reboot) : 0,
       jumble: sometimes(weights.jumble),
+      overtake: duels ? sometimes(duels.overtake) : 0,
+      stall: duels ? sometimes(duels.stall) : 0,
     },
     tear: hasCrashes ? sometimes(habits.tear) : 0,
     partial: random.pick(habits.partial),

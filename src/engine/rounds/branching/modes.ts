@@ -9,7 +9,7 @@ import type { MoveRules } from "./moves.ts";
 import { byDisks, byWrites } from "./novelty.ts";
 import type { Probes } from "./probes.ts";
 import type { BranchingRun, RunRules } from "./run.ts";
-import { onDemand, withLeaders } from "./tuning.ts";
+import { onDemand, withDuels, withLeaders } from "./tuning.ts";
 import { ValueProbes } from "./value-probes.ts";
 
 export interface Mode extends RunRules, MoveRules {
@@ -31,6 +31,7 @@ const requesters = ({ world }: BranchingRun): readonly NodeId[] => [
 const service = {
   writesIn,
   revealsVoter: () => false,
+  callable: (run) => leadersAmong(run.servers, run),
   trialCalls({ world, servers, reader, write }, system) {
     const from = world.clients[reader]!;
     const message = { kind: "call", sequence: 1, operation: system.workload()(write, from) };
@@ -41,12 +42,12 @@ const service = {
 /** A service that chooses a single value, and whose servers compete only once they are called. */
 const singleValue: Mode = {
   ...service,
-  tuning: onDemand,
+  tuning: withDuels,
   novelty: byDisks,
   Probes: ValueProbes,
   isDecided: ({ confirmed }) => confirmed !== 0,
   // Two rival proposers are enough, and more only dilute the search.
-  callable: (run) => leadersAmong(run.servers.slice(0, 2), run),
+  trialCalls: (run, system) => new Map([...service.trialCalls(run, system)].slice(0, 2)),
   timeoutBeginsBallot: () => true,
   echoesBefore: ({ since }) => since,
   elect: (conversations, waiting) => conversations.fireAnyTimer(waiting),
@@ -59,7 +60,6 @@ const replicatedLog: Mode = {
   novelty: byWrites,
   Probes: LeaderProbes,
   isDecided: () => false,
-  callable: (run) => leadersAmong(run.servers, run),
   timeoutBeginsBallot: ({ leads }) => !leads,
   echoesBefore: (_, start) => start + 1,
   elect: (conversations, waiting) => conversations.electFollower(waiting),
@@ -74,7 +74,13 @@ const model = {
   revealsVoter: ({ kind }) => kind === "message",
 } satisfies Partial<Mode>;
 
-const modelOnDemand: Mode = { ...singleValue, ...model, callable: requesters, trialCalls: () => new Map() };
+const modelOnDemand: Mode = {
+  ...singleValue,
+  ...model,
+  tuning: onDemand,
+  callable: requesters,
+  trialCalls: () => new Map(),
+};
 
 const modelWithLeaders: Mode = {
   ...replicatedLog,

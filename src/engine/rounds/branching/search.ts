@@ -4,6 +4,7 @@ import type { Schedule } from "../schedule.ts";
 import type { System } from "../system.ts";
 import { Archive } from "./archive.ts";
 import { mix } from "./fingerprints.ts";
+import { beforeLongerBallot } from "./high-ballots.ts";
 import { modeOf, type Mode } from "./modes.ts";
 import { Mover } from "./moves.ts";
 import { OldMessages } from "./old-messages.ts";
@@ -29,16 +30,21 @@ export class BranchingSearch {
   readonly #probes: Probes | null;
   /** Situations by how they look, by what an old message has just done, and those in which a single value is already chosen. */
   readonly #archives: Readonly<Record<"looks" | "effects" | "decided", Archive<Checkpoint>>>;
-  #restart: Checkpoint | null = null;
+  readonly #ballots: number;
+  /** Where a fresh branch begins, and the rounds that lead there. */
+  #starts: readonly Checkpoint[] = [];
+  #prelude = 0;
 
   /**
    * @param empty a schedule without rounds, which gives the size of the cluster and the seed.
    * @param profile the operations and faults. Its sizes of clusters and numbers of terms play no part.
+   * @param ballots how many ballots may pass before the branches begin, as in {@link beforeLongerBallot}.
    */
-  constructor(system: System, empty: Schedule, profile: Profile) {
+  constructor(system: System, empty: Schedule, profile: Profile, ballots = 0) {
     const random = createRandom(empty.seed, "branches");
     const mode = modeOf(empty, profile);
     this.#mode = mode;
+    this.#ballots = ballots;
     this.#run = new BranchingRun(system, empty, profile, mode);
     this.#profile = profile;
     this.#random = random;
@@ -73,28 +79,37 @@ export class BranchingSearch {
 
   #branch(): void {
     const [run, random, probes] = [this.#run, this.#random, this.#probes];
-    if (this.#restart === null) {
-      run.start();
-      this.#restart = run.checkpoint();
-    }
+    if (this.#starts.length === 0) this.#start();
     const { looks, effects, decided } = this.#archives;
     const { branch } = this.#mode.tuning;
     const byLooks = !decided.isEmpty && random.chance(branch.afterDecision) ? decided : looks;
     const archive = random.chance(branch.afterEffect) ? effects : byLooks;
     const isFresh = archive.isEmpty || random.chance(branch.fromStart);
-    (isFresh ? this.#restart : archive.pick())();
+    (isFresh ? this.#starts[this.branches % this.#starts.length]! : archive.pick())();
     const mover = new Mover(run, this.#profile, random, this.#oldMessages, this.#mode);
     for (let left = random.pick(isFresh ? branch.movesFromStart : branch.moves); left > 0; left--) {
       const heeded = mover.move();
       if (run.world.hasFailed) return;
       run.observe();
-      if (run.rounds.length > branch.maxRounds) break;
+      if (this.#length > branch.maxRounds) break;
       probes?.afterMove();
       if (run.world.hasFailed || this.#isSettled) return;
       this.#save(heeded);
       if (probes?.endsEarly() === true) break;
     }
     probes?.end();
+  }
+
+  #start(): void {
+    const run = this.#run;
+    run.start();
+    this.#starts = [run.checkpoint()];
+    const later = this.#ballots > 0 ? beforeLongerBallot(run, this.#ballots) : [];
+    if (later.length > 0) [this.#starts, this.#prelude] = [later, run.rounds.length];
+  }
+
+  get #length(): number {
+    return this.#run.rounds.length - this.#prelude;
   }
 
   /** Whether a single value has been chosen and is on every disk, so that hardly anything can go wrong any more. */
@@ -111,9 +126,9 @@ export class BranchingSearch {
     const save = (): Checkpoint => (saved ??= run.checkpoint());
     const place = this.#mode.novelty(run);
     const isDecided = this.#mode.isDecided(run);
-    (isDecided ? decided : looks).offer(place, run.rounds.length, save);
+    (isDecided ? decided : looks).offer(place, this.#length, save);
     if (isDecided) return;
     for (const effect of heeded)
-      effects.offer({ shelf: effect, slot: mix(effect, place.shelf) }, run.rounds.length, save);
+      effects.offer({ shelf: effect, slot: mix(effect, place.shelf) }, this.#length, save);
   }
 }

@@ -12,7 +12,10 @@ export interface Occasional {
 const never: Occasional = { share: 0, values: [] };
 const sometimes = (share: number, values: readonly number[]): Occasional => ({ share, values });
 
-export type Tuning = typeof withLeaders;
+export type Tuning = typeof withLeaders & {
+  /** The relative frequencies of the moves that assume the two phases of Paxos. */
+  readonly duels?: { readonly overtake: Occasional; readonly stall: Occasional };
+};
 
 /** For servers that elect a leader by themselves. */
 export const withLeaders = {
@@ -101,3 +104,12 @@ export const onDemand: Tuning = {
   // Two hops complete the first phase of a ballot.
   hops: { ...withLeaders.hops, partial: [0, 1, 2, 2, 2, 2, 3, 3] },
 };
+
+/** For a service that chooses a single value. */
+export const withDuels: Tuning = {
+  ...onDemand,
+  duels: { overtake: sometimes(0.35, [1, 3]), stall: sometimes(0.35, [3, 10]) },
+};
+
+/** How far messages travel when a rival overtakes a proposer. After an election, 0 and 2 leave the responses to a phase in flight. */
+export const duelHops = { overtaken: [0, 0, 2], rival: [0, 0, 2, allHops], responses: [1, allHops, allHops] };

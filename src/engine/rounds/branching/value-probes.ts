@@ -59,6 +59,8 @@ export class ValueProbes extends Probes {
     const proposers = ignorant.filter((node) => world.timersOf(node).length > 0);
     if (proposers.length === 0) return;
     const node = random.pick(proposers);
+    this.#finishBallot(node);
+    if (world.hasFailed) return;
     const old = world.deliverable.filter((sent) => sent.to === node && !ignorant.includes(sent.node));
     for (let ballots = random.integer(1, maxBallots.unheard); ballots > 0; ballots--)
       run.play({ kind: "timer", index: 0, ...alone(node) });
@@ -67,6 +69,21 @@ export class ValueProbes extends Probes {
     run.play({ ...deliveryOf(run, noted), ...alone(node) });
     run.play({ kind: "resume", node, group: ignorant, hops: 2 });
     run.play({ kind: "resume", node, group: servers, hops: allHops });
+  }
+
+  /** Delivers what is in flight of a proposer's current ballot. The run is taken back unless it has failed. */
+  #finishBallot(node: NodeId): void {
+    const { run } = this;
+    const { world, servers, outlooks } = run;
+    const pending = world.held.filter(
+      ({ node: from, to, at }) =>
+        at >= outlooks[node]!.since && to < servers.length && (from === node || to === node),
+    );
+    const restore = run.checkpoint();
+    for (const sent of pending.slice(-servers.length))
+      run.play({ ...deliveryOf(run, sent), node: sent.to, group: servers, hops: allHops });
+    world.checkHistory();
+    if (!world.hasFailed) restore();
   }
 
   #read(node: NodeId, group: readonly NodeId[]): void {

@@ -90,9 +90,6 @@ function scheduleOrError(project: Project, data: unknown): Schedule | ScheduleEr
 /** No search needs half this many slices, so one that does is only pretending to work. */
 const maxSlices = 5_000;
 
-/** More clients than any exhaustive search has. Each one adds to the cost of every step. */
-const exhaustiveClients = 9;
-
 type SearchOutcome = Extract<SearchSlice, { readonly schedule: Json }>;
 
 class StageJudge {
@@ -114,13 +111,13 @@ class StageJudge {
   }
 
   run(): Finding | null {
-    const { name, scenarios, exhaustive } = this.#stage;
+    const { name, scenarios, isMostlySearch = false } = this.#stage;
     if (this.#start.stage === 0) this.#previewSavedFailures();
     const saved = this.#savedFailure(name);
     const again = saved && this.#replay(saved);
     if (again) return again();
 
-    const scenarioShare = scenarios.length === 0 || exhaustive !== undefined ? 0 : 0.8;
+    const scenarioShare = scenarios.length === 0 || isMostlySearch ? 0 : 0.8;
     for (const [index, scenario] of scenarios.entries()) {
       this.#report((scenarioShare * index) / scenarios.length);
       const explain = this.#replay(scenario);
@@ -130,9 +127,7 @@ class StageJudge {
     if (schedule !== null) return this.#confirmed(schedule);
     if (this.#search({ ...this.#start, stage: 0, isControl: true }, 1).schedule === null)
       throw unreliable("The search no longer finds a bug that the judge has planted to test it.");
-    const found = this.#searchExhaustively();
-    if ("rounds" in found) return this.#confirmed(found as unknown as Json);
-    const covered = [...coverage, ...found].join(" ");
+    const covered = coverage.join(" ");
     return covered === "" ? null : { sentence: oneLine(covered, 1_000), costs: "nothing" };
   }
 
@@ -161,17 +156,6 @@ class StageJudge {
 
   #replay(schedule: Schedule): (() => Finding) | null {
     return replayRemotely(this.#project, this.#calls, schedule, this.#judging);
-  }
-
-  /** The model checker caches steps, so it needs few enough of them to run on this side. */
-  #searchExhaustively(): Schedule | readonly string[] {
-    const remote = new RemoteServer(this.#calls, exhaustiveClients);
-    const search = this.#stage.exhaustive?.(remote.server);
-    if (search === undefined) return [];
-    for (;;) {
-      const next = remote.during(() => search.next());
-      if (next.done === true) return next.value;
-    }
   }
 
   /** Lets the search shrink the scenario that has failed. Null if it cannot, in which case the scenario itself is the proof. */
@@ -208,7 +192,7 @@ class StageJudge {
       if (!(error instanceof Misbehaviour && error.isCostly)) throw error;
       const remote = new RemoteServer(this.#calls, scheduleLimits.clients);
       const { seed, effort } = this.#start;
-      const search = this.#stage.search(remote.server, { seed, effort, skipsExhaustive: true });
+      const search = this.#stage.search(remote.server, { seed, effort });
       for (;;) {
         const next = remote.during(() => search.next());
         if (next.done !== true) continue;

@@ -152,8 +152,7 @@ class Session {
   search(start: SearchStart | null): SearchSlice {
     if (start !== null) {
       const { stage, seed, effort, isControl } = start;
-      // The model checker needs WebAssembly, which no sandbox has, so the judge runs it on its own side.
-      const options = { seed, effort, skipsExhaustive: true };
+      const options = { seed, effort };
       this.#search = this.#project.stages[stage]!.search(isControl ? deafServer : this.#server, options);
       this.#steps = 0;
     }

@@ -58,10 +58,10 @@ export const judgeChanges: readonly JudgeChange[] = [
       "The judge now crashes the servers directly after each unusual write, such as a put of the empty string.",
   },
   {
-    since: "0.5.0+20270105.0420",
+    since: "0.5.0+20270105.0500",
     exercises: ["paxos-server"],
     reason:
-      "The judge now tries ballots around rounds 10 and 100, and finds more bugs in servers that vote for themselves without a message or keep votes from an earlier ballot.",
+      "The judge now tries ballots around rounds 10 and 100, loses the replies of all servers, and finds more bugs in servers that vote for themselves without a message or keep votes from an earlier ballot.",
   },
   {
     since: "0.4.0+20270102.1830",

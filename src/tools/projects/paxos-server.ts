@@ -8,6 +8,7 @@ import {
   fastDecision,
   laggingMinority,
   lossy,
+  lostReplies,
   powerFailure,
   rollingOutage,
   splitBrain,
@@ -39,6 +40,7 @@ const stages: readonly StagePlan[] = [
     scenarios: [
       blackout(3, proposals, []),
       ...[1, 2, 3, 4, 5, 6].map((seed) => lossy(seed > 4 ? 5 : 3, proposals, 3, seed)),
+      lostReplies(3, proposals),
     ],
   },
   {

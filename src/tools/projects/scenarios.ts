@@ -91,6 +91,20 @@ export function blackout(servers: number, { write, read }: Calls, before: readon
   return scenario(servers, [answers(before), ...lostCalls, answers([write, read])]);
 }
 
+/** A client repeats its call at every server, and all their replies are lost. */
+export function lostReplies(servers: number, { write, read }: Calls): Schedule {
+  const flow = { group: nodes(servers), hops: scheduleLimits.hops, holdsReplies: true };
+  const calls = nodes(servers).map((node): Round => ({
+    kind: "call",
+    operation: write,
+    client: 0,
+    isRetry: true,
+    node,
+    ...flow,
+  }));
+  return scenario(servers, [...calls, answers([read])]);
+}
+
 /** The reply to a write is lost, so its client repeats it, perhaps after a restart. Much later, a copy of each call arrives. */
 export function repeatedCall({ write, read }: Calls, restarts: boolean): Schedule {
   const flow = { node: 0, group: [0], hops: scheduleLimits.hops };

@@ -1,4 +1,4 @@
-// Model-made bugs in Paxos servers that carry a part of one ballot's state into the next.
+// Model-made bugs in Paxos servers that carry a part of one ballot's or one call's state into the next.
 import { referenceText, solutionText } from "../solutions/index.ts";
 import { plantIn, type PlantedBug } from "./bug.ts";
 
@@ -8,6 +8,17 @@ const numbered = plantIn("paxos-server", solutionText("numbered-paxos"));
 const reference = plantIn("paxos-server", referenceText("paxos-server"));
 
 export const staleStateBugs: readonly PlantedBug[] = [
+  local(
+    "progress",
+    "local-paxos: ignores a repeated call, although its reply may have been lost",
+    [
+      'if (this.decided !== null) return this.send(client, "reply", { sequence, result: this.decided });',
+      `if (this.seenCalls.get(client) === sequence) return;
+     this.seenCalls.set(client, sequence);
+     if (this.decided !== null) return this.send(client, "reply", { sequence, result: this.decided });`,
+    ],
+    ["onCall({", "seenCalls = new Map(); onCall({"],
+  ),
   inClass("safety", "class-paxos: keeps the voters of an earlier ballot", ["this.voters.clear();", ""]),
   inClass("safety", "class-paxos: clears its reports only if they were a quorum", [
     "this.reports.clear();",

@@ -49,7 +49,7 @@ export const withoutFaults = (sheet: Sheet): Sheet => ({
   })),
 });
 
-function withoutFault<Part extends Box | Column>(part: Part): Omit<Part, "fault"> {
+export function withoutFault<Part extends Box | Column>(part: Part): Omit<Part, "fault"> {
   const { fault: _, ...rest } = part;
   return rest;
 }

@@ -8,7 +8,7 @@
 import type { BrokenRule } from "../../figures/index.ts";
 import { observersSheet, withBox, withColumn, type Sheet } from "../../figures/sheet/index.ts";
 import { rulesBrokenByAcceptors } from "./acceptor-rules.ts";
-import type { Diagnosis, FailedRun } from "./diagnosis.ts";
+import { withoutFault, type Diagnosis, type FailedRun } from "./diagnosis.ts";
 import { rulesBrokenByLearners } from "./learning-rule.ts";
 import { rulesBrokenByProposers } from "./proposer-rules.ts";
 import { readRun, type BrokenRuleInTrace, type ReadRun } from "./reading.ts";
@@ -78,6 +78,8 @@ function withSameEvidence(
   const columns = sheet.columns.map((column, index) => ({
     ...column,
     boxes: column.boxes.map((box, row) => {
+      // An acceptor cannot know that a ballot has two values, so that is the proposer's fault alone.
+      if (box.fault?.kind === "two votes") return withoutFault(box);
       if (box.fault?.kind !== "late") return box;
       const isCited =
         "column" in deed && deed.kind === "vote" && deed.column === index && run.rowOf(deed.node) === row;

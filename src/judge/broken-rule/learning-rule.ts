@@ -52,12 +52,19 @@ function withEvidence(deed: Decision, run: ReadRun): BrokenRuleInTrace {
   const others = heard.filter((vote) => !voters.includes(vote.node));
   const stale = run.isQuorum(distinct(heard.map((vote) => vote.node))) ? others.at(-1) : undefined;
   const repeated = current.findLast((vote) => vote !== last && vote.node === last!.node);
+  const newer =
+    last &&
+    run.deeds.findLast(
+      (one) => one.kind === "propose" && one.node === node && one.at < last.at && one.column > last.column,
+    );
   const isOwnUnseen = last !== undefined && run.isUnseen(node, "propose", last.column);
   const tell = (earlierStep: number | undefined, step: number): string => {
     const claim = `${verb} ${value}, which no quorum has accepted at one ballot`;
     if (last === undefined) return `${claim}. It has received no vote at all`;
     const senders = formatList(voters.map((voter) => run.names[voter]!));
     const count = `${claim}. The votes that it has received for ${run.proposal(last)} are from ${senders}${isOwnUnseen ? ", apart from any of its own" : ""}`;
+    if (newer)
+      return `${count}. It has since proposed at ${run.ballot(newer)}, where those votes do not count`;
     if (stale)
       return `${count}. The vote that it received from ${run.names[stale.node]} in step ${earlierStep} was for ${run.proposal(stale)}`;
     if (repeated) return `${count}, and the last one repeats that of step ${earlierStep}`;

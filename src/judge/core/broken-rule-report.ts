@@ -12,7 +12,15 @@ export function marksOf(broken: BrokenRule | undefined): NonNullable<BrokenRule[
       { step, text: `This step breaks the ${rule}.`, isFault: true },
       ...(earlierStep === undefined
         ? []
-        : [{ step: earlierStep, text: `Step ${step} contradicts this one.` }]),
+        : [
+            {
+              step: earlierStep,
+              text:
+                rule === "learning rule"
+                  ? `Step ${step} may rely on this vote.`
+                  : `Step ${step} contradicts this one.`,
+            },
+          ]),
     ]
   );
 }

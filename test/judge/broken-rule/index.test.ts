@@ -218,3 +218,24 @@ test("whatever the servers send, a broken rule can be printed and drawn", () => 
     expect(brokenRuleHtml(broken)).not.toContain("<b>");
   }
 });
+
+test("only the proposer is marked if a ballot has two values", () => {
+  const broken = brokenRuleIn(
+    ...choosing(1, "x", 3),
+    [3, 1, { kind: "accept", ballot: 1, value: "y" }],
+    [1, 3, { kind: "accepted", ballot: 1, value: "y" }],
+  );
+  const sheet = brokenRuleLines(broken).join("\n");
+  expect(sheet.match(/✗ \w+ \w+/g)).toEqual(["✗ two values"]);
+});
+
+test("a learner that decides on a vote for a ballot that it has left is told so", () => {
+  const lateVote = { kind: "accepted", ballot: 1, value: "x" };
+  const broken = brokenRuleIn(
+    ...choosing(1, "x").slice(0, 6),
+    ...choosing(4, "x").slice(0, 7),
+    [2, 0, lateVote],
+    [0, 3, { kind: "reply", sequence: 1, result: "x" }],
+  );
+  expect(broken?.sentence).toContain("It has since proposed at 4, where those votes do not count");
+});

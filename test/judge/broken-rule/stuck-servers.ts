@@ -164,7 +164,7 @@ export const stuckBugs = [
     'kind: "promise", ballot, accepted: disk',
     'kind: "promise", ballot: promised ?? { round: 0, node: 0 }, accepted: disk',
   ]),
-  inPhases("repeats its first ballot", "timer", /never got above/, [
+  inPhases("repeats its first ballot", "!timer", /never got above/, [
     "highestBallot(state.disk.tried, highestBallot(state.disk.promised, state.rival))",
     "null",
   ]),

@@ -30,7 +30,7 @@ import {
   type StalledRun,
   type Step,
 } from "./reading.ts";
-import { earlierReply, ignoredCall, isTheReply, missingReply, wrongReply } from "./replies.ts";
+import { ignoredCall, isTheReply, knowledgeBefore, missingReply, wrongReply } from "./replies.ts";
 import { calmAttempts, hastyRetries, idleServer, lowBallots } from "./retries.ts";
 
 /** Null if the call has reached no connected server, or if its reply is on the way. */
@@ -99,13 +99,13 @@ function leadIn(run: StalledRun): Lead | undefined {
 /** A server that knows the value need not run a ballot to its end, so the mistake may be that it has started one. */
 function withKnownValue(lead: Lead, run: StalledRun): Lead {
   const { start } = lead.attempt!;
-  const reply = earlierReply(start, run);
-  const call = reply && stepsAfter(reply, run).find((step) => isTheCall(step, run));
-  if (reply === undefined || call === undefined) return lead;
+  const [learned, clause] = knowledgeBefore(start, run) ?? [];
+  const call = learned && stepsAfter(learned, run).find((step) => isTheCall(step, run));
+  if (call === undefined) return lead;
   return {
     ...lead,
-    sentence: `${lead.sentence} Server ${start.server} had already answered a client in step ${reply.number}, but did not answer this call in step ${call.number}.`,
-    marks: [...lead.marks, [call, "The server has known the chosen value, but does not reply."]],
+    sentence: `${lead.sentence} Server ${start.server} ${clause}, but did not answer this call in step ${call.number}.`,
+    marks: [...lead.marks, [call, "The server should know the chosen value, but does not reply."]],
     fault: undefined,
   };
 }
@@ -167,7 +167,7 @@ function tally(run: StalledRun): string {
       sent.flatMap(({ kind, ballot }) => (kind === "accept" ? defaultLabel(ballot!) : [])),
     ),
   );
-  return ` While the call waited, the connected servers sent “prepare” ${formatCount(length, "time")}, and “accept” for ${proposed.size === 0 ? "no ballot" : formatCount(proposed.size, "ballot")}.`;
+  return ` With the call open and no more faults, the connected servers sent “prepare” ${formatCount(length, "time")}, and “accept” for ${proposed.size === 0 ? "no ballot" : formatCount(proposed.size, "ballot")}.`;
 }
 
 /** The most steps that are listed for one ballot, which is enough for five servers. */

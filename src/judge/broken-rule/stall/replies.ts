@@ -54,19 +54,20 @@ export function wrongReply(run: StalledRun): Lead | undefined {
   return undefined;
 }
 
-/** The step before this one in which its server has answered a client, since it last started. */
-export const earlierReply = (step: Step, run: StalledRun): Step | undefined =>
-  lifeUpTo(step, run).find(
-    ({ at, sent }) => at < step.at && sent.some(({ kind, to }) => kind === "reply" && to >= run.servers),
-  );
+/** The step before this one in which its server has answered a client or been told a value, and a clause that says so. */
+export function knowledgeBefore(step: Step, run: StalledRun): readonly [Step, string] | undefined {
+  const past = lifeUpTo(step, run).slice(0, -1);
+  const replied = past.find(({ sent }) => sent.some(({ kind, to }) => kind === "reply" && to >= run.servers));
+  if (replied) return [replied, `had already answered a client in step ${replied.number}`];
+  const told = past.find(({ heard }) => run.mayAnnounce(heard));
+  return told && [told, `had received “${told.heard!.kind}” with a value in step ${told.number}`];
+}
 
 /** The step in which a server has learned the chosen value or should have, and a clause that says so. */
 function lessonBefore(call: Step, run: StalledRun): readonly [Step, string] | undefined {
-  const replied = earlierReply(call, run);
-  if (replied) return [replied, `had already answered a client in step ${replied.number}`];
+  const known = knowledgeBefore(call, run);
+  if (known) return known;
   const life = lifeUpTo(call, run);
-  const told = life.find(({ heard }) => run.mayAnnounce(heard));
-  if (told) return [told, `had received “${told.heard!.kind}” with a value in step ${told.number}`];
   const attempt = run.attempts.findLast(({ start }) => life.includes(start));
   const phase = attempt && phaseOf(attempt, "accept", run);
   const quorum = phase && undisturbedQuorum(phase, run);
@@ -119,6 +120,9 @@ export function missingReply(phase: Phase, run: StalledRun): Lead | undefined {
       [step, "The value is chosen and the client is waiting, but no reply follows."],
       ...(told ? [[quorum, "A quorum has now voted."] as const] : []),
       ...(retry ? [[retry, "The client calls again, and gets no reply either."] as const] : []),
+      ...(phase.isOwnAnswerSilent
+        ? [[phase.start, "If the proposer votes for itself, it does so here."] as const]
+        : []),
       startMark(phase.attempt),
     ],
     fault: retry ? undefined : told ? "serving calls" : "counting",

@@ -88,7 +88,7 @@ function givenUp(attempt: Attempt, call: Step, run: StalledRun): Lead {
   const event = last && eventsIn(last).at(-1)!;
   const name = `timer “${oneLine(String(event?.timer), 32)}”`;
   const lead = (step: Step, clause: string, caption: string, isCertain = true): Lead => ({
-    sentence: `Server ${start.server} started ballot ${defaultLabel(ballot)} in step ${start.number}, and never started another, although the call was still open. ${clause}`,
+    sentence: `Server ${start.server} last sent “prepare” in step ${start.number}, for ${defaultLabel(ballot)}, and never started another ballot, although the call was still open. ${clause}`,
     marks: [
       [step, caption],
       ...(call === step ? [] : [[call, "The repeated call starts no ballot either."] as const]),
@@ -163,6 +163,10 @@ export function lowBallots(run: StalledRun): Lead | undefined {
     // Sending the same ballot again is a valid way to retry, as long as the acceptors answer it.
     const isOvertaken = isBelow(last!.ballot, promised.ballot);
     const isAnswered = !isOvertaken && phaseOf(attempt, "prepare", run)!.answers.length > 0;
+    // It is also valid until the server is refused, so the mistake may be in how it handles a refusal.
+    const refusal = isRepeated
+      ? stepsAfter(attempts[0]!.start, run).find(({ heard }) => isOther(heard))
+      : undefined;
     const labels = [attempts[0]!, last!].map(({ ballot }) => defaultLabel(ballot));
     return {
       sentence:
@@ -184,8 +188,11 @@ export function lowBallots(run: StalledRun): Lead | undefined {
             ? "From here on, this acceptor refuses lower ballots."
             : "The acceptor has already answered this ballot.",
         ],
+        ...(refusal
+          ? [[refusal, `This “${refusal.heard!.kind}” leads to no higher ballot either.`] as const]
+          : []),
       ],
-      fault: isAnswered ? undefined : isRepeated ? "retrying" : "getting ahead",
+      fault: isAnswered || refusal ? undefined : isRepeated ? "retrying" : "getting ahead",
       attempt,
       ring: { text: "too low" },
     };

@@ -22,7 +22,11 @@ export function BrokenRuleSteps({ broken, step, go }: Position & { readonly brok
     <p class="choices after">
       {broken.marks?.map((mark) => jump(mark.step, mark.isFault ? "which goes wrong" : "which is marked")) ??
         jump(broken.step, "which breaks the rule")}
-      {broken.earlierStep !== undefined && jump(broken.earlierStep, "which it contradicts")}
+      {broken.earlierStep !== undefined &&
+        jump(
+          broken.earlierStep,
+          broken.rule === "learning rule" ? "on which it may rely" : "which it contradicts",
+        )}
     </p>
   );
 }

@@ -33,13 +33,11 @@ export async function repairs(): Promise<void> {
     const game = new RepairOnPage(page);
     const answer = async (button: string): Promise<number> => {
       const seconds = await game.button(button).evaluate(secondsToAnswer);
-      await game.press(
-        button === rightCards.at(-1) ? "Try every order" : /^(?:Try another rule|Next round)$/,
-      );
+      await game.followHints();
       return seconds;
     };
     for (const [index, round] of sized(rounds, rounds.slice(0, 2)).entries()) {
-      await game.skipAttack(index + 1);
+      await game.attack(index + 1);
       await game.press("Write your own");
       for (const line of typedLines[index]!) {
         await game.board.getByRole("textbox").fill(line);
@@ -47,7 +45,6 @@ export async function repairs(): Promise<void> {
         const start = performance.now();
         answerTo({
           level: 0,
-          task: "judge",
           tables: [...correctTables(rounds.slice(0, index)), tableFor(round, line)],
         });
         const inNode = (performance.now() - start) / 1000;

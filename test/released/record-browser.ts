@@ -16,9 +16,9 @@ export async function recordBrowser(page: Page, folder: string): Promise<void> {
   const opening = new RepairOnPage(page);
   await replaceFirstRule(page);
   await opening.win(2, 3);
-  await opening.skipAttack(4);
+  await opening.attack(4);
   await opening.submit("attempt === answered");
-  await opening.press("Next round");
+  await opening.bounce(4);
   await opening.win(5, 5);
   for (const [number, moves] of Object.entries(solutions)) {
     await page.goto(new URL(`/#level-${number}`, page.url()).href);
@@ -50,8 +50,9 @@ async function replaceFirstRule(page: Page): Promise<void> {
   await using other = await context.browser()!.newPage({ storageState: await context.storageState() });
   await other.goto(page.url());
   const [game, stale] = [new RepairOnPage(page), new RepairOnPage(other)];
-  await game.skipAttack(1);
-  await stale.skipAttack(1);
+  await stale.see("round 1 of 5");
+  await game.attack(1);
+  await stale.attack(1);
   const saved = async (tab: Page) =>
     tab.waitForResponse((response) => /"repairs":\[\{/.test(response.request().postData() ?? ""));
   await Promise.all([saved(page), game.submit("voters.length > 1")]);

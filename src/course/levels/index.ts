@@ -8,5 +8,5 @@ export {
   type Level,
   type Listed,
 } from "./catalogue.ts";
-export { level } from "./still.ts";
+export { labUrl, level } from "./still.ts";
 export type { Puzzle } from "./puzzle.ts";

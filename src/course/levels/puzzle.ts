@@ -41,7 +41,7 @@ export function afterOpening<V extends ProtocolTypes>(
 }
 
 /** The script of each move. */
-export function movesOf<V extends ProtocolTypes>(
+function movesOf<V extends ProtocolTypes>(
   model: Model<V>,
   moves: readonly OpeningMove[],
 ): readonly Script<V>[] {

@@ -12,7 +12,7 @@ import { gameLevelNumbered, levelNumbered } from "./catalogue.ts";
 import type { Puzzle } from "./puzzle.ts";
 
 /** The lab's default address. */
-const labUrl = "http://127.0.0.1:8227/";
+export const labUrl = "http://127.0.0.1:8227/";
 
 /**
  * One of the course's levels, in which the learner is the network and breaks a faulty protocol. It displays as a board to

@@ -18,5 +18,5 @@ export {
   type Table,
   type Tabulated,
 } from "./rule.ts";
-export { attackRule, beatTheChecker } from "./vote/cells.ts";
-export { defenceWith, drawnForRepair, positionAfter, resumedAttack, rounds } from "./vote/rounds.ts";
+export { attackRule, beatTheChecker } from "./cells.ts";
+export { rounds } from "./vote/rounds.ts";

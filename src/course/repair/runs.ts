@@ -86,7 +86,7 @@ export function withReplies<V extends ProtocolTypes>(
   });
 }
 
-interface Trial<V extends ProtocolTypes> {
+export interface Trial<V extends ProtocolTypes> {
   readonly rule: Rule;
   readonly line: Line;
   readonly modelWith: (line: Line) => Model<V>;

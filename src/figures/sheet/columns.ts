@@ -10,6 +10,7 @@ import {
   hueClass,
   outlined,
   rect,
+  shutter,
   token,
   wordPill,
   wordToken,
@@ -153,7 +154,8 @@ function drawPromise(box: Box, { x, y, height }: Frame, { row, column, scene }: 
   );
 }
 
-function drawContents(box: Box, { x, y, width, height }: Frame, { row, column, scene }: Place): string {
+function drawContents(box: Box, frame: Frame, { row, column, scene }: Place): string {
+  const { x, y, width, height } = frame;
   const { votes, state, waiting, isRefused, isNew } = box;
   const terms = termsOf(scene.sheet);
   const middle = { x: x + width / 2, y: y + height / 2 };
@@ -162,6 +164,7 @@ function drawContents(box: Box, { x, y, width, height }: Frame, { row, column, s
     return isNew ? group("landed", [pills]) : pills;
   }
   if (state === "unknown") return centred("soft", middle, 22, "?");
+  if (scene.sheet.isMeeting && scene.sheet.rows[row]!.status === "crashed") return shutter(frame);
   if (waiting?.kind === "propose") return tokens("sent", [waiting.value], x, middle.y, scene);
   if (scene.isTight) return centred("bad halo", middle, 14, isRefused ? "✕" : "");
   if (waiting !== undefined) return wordPill("sent", terms[waiting.kind], middle, width - 6);

@@ -132,6 +132,13 @@ export function hatching({ x, y, width, height }: Frame): string {
   return element("path", { class: "hatch", d: lines.join("") });
 }
 
+/** Covers a box whose voter is down. */
+export const shutter = (frame: Frame): string =>
+  element("g", { class: "cast plain", opacity: 0.6 }, [
+    rect("lozenge", frame),
+    centred("", { x: frame.x + frame.width / 2, y: frame.y + frame.height / 2 }, 12, "down"),
+  ]);
+
 export function stamp(word: string, hue: number, at: Point, size: number): string {
   const origin = { x: 0, y: 0 };
   return element(

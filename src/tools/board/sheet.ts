@@ -42,8 +42,6 @@ export interface SheetSetting {
   readonly hasVerdicts?: boolean | undefined;
   /** A proposer, if the sheet is to show only what the answers in its latest ballot have told it. */
   readonly seenBy?: NodeId | undefined;
-  /** The node at which a rule has just made the difference. */
-  readonly turnAt?: NodeId | undefined;
 }
 
 /** A box, or the head of a column if the row is null. */
@@ -153,7 +151,7 @@ export function boardSheet<V extends ProtocolTypes>(
   tapLength: number,
   setting: SheetSetting = {},
 ): BoardSheet<V> {
-  const { ballots, turnAt } = setting;
+  const { ballots } = setting;
   const grid = areInLog(ballots) ? logGrid(run, ballots) : decisionGrid(run, ballots, setting);
   const names = namesOf(run.model);
   let { sheet } = grid;
@@ -167,8 +165,6 @@ export function boardSheet<V extends ProtocolTypes>(
     if (row !== null && isRequest(act))
       sheet = withBox(sheet, row, column, { isRefused: sentIn(step).length === 0 });
     if (row !== null && isNew) sheet = withBox(sheet, row, column, { isNew });
-    if (isNew && turnAt !== undefined)
-      sheet = withTurn(sheet, { row: grid.voters.includes(turnAt) ? row : null, column });
   }
 
   const placed = items.flatMap((item) => {
@@ -225,13 +221,6 @@ function headFor<V extends ProtocolTypes>(
 }
 
 const isRequest = ({ kind }: Act): boolean => kind === "ask" || kind === "propose";
-
-function withTurn(sheet: Sheet, { row, column }: Place): Sheet {
-  const ring = { text: "turning point" };
-  const { boxes, fault } = sheet.columns[column]!;
-  if (row === null) return fault ? sheet : withColumn(sheet, column, { ring });
-  return boxes[row]!.fault ? sheet : withBox(sheet, row, column, { ring });
-}
 
 type Placed<V extends ProtocolTypes> = SheetTarget<V> & Located;
 

@@ -5,7 +5,7 @@ import { correctTables, games, replay, tableFor } from "./support.ts";
 
 /** Judges a rule, and confirms by the board's own semantics that an unsafe run violates Leader Completeness. */
 function verdictOn(level: number, table: string) {
-  const verdict = answerTo({ level, task: "judge", tables: [table] });
+  const verdict = answerTo({ level, tables: [table] });
   if (verdict.kind === "holds") return verdict.kind;
   const { broken } = replay(games[level]![0]!, [table], verdict)!;
   expect(broken?.property).toBe(verdict.kind === "unsafe" ? "leader completeness" : undefined);

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { displayOf } from "../../../src/figures/index.ts";
 import { attackRule, isTableOf, rounds, tabulate, type Line } from "../../../src/course/repair/index.ts";
 
 const { rule } = rounds[2]!;
@@ -56,3 +57,11 @@ test.each([
     "The rules are enough, voteAgain, propose, mayVote and follow.",
   ),
 );
+
+test("a rule for round 4 that says when to refuse is recognised as negated", () => {
+  const result = attackRule({ mayVote: (attempt, _, answered) => attempt < answered });
+  expect([result.holds, displayOf(result)!()["text/plain"]]).toEqual([
+    false,
+    expect.stringContaining("negate it"),
+  ]);
+});

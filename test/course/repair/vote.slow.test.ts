@@ -8,7 +8,7 @@ import { correctTables, replay, tableFor } from "./support.ts";
 /** Judges a rule, and confirms by the board's own semantics that the run shows what the verdict says. */
 function verdictOn(round: number, table: string, earlier = correctTables(rounds.slice(0, round - 1))) {
   const tables = [...earlier, table];
-  const verdict = answerTo({ level: 0, task: "judge", tables });
+  const verdict = answerTo({ level: 0, tables });
   if (verdict.kind === "holds") return verdict.kind;
   const run = replay(rounds[round - 1]!, tables, verdict)!;
   const signed = run.steps.flatMap(({ outcome }) =>
@@ -130,15 +130,11 @@ test.each([
   ["attempt === answered", "unsafe"],
   // This refuses a vote that the recorded attack relies on, so following the older vote gets stuck before it does harm.
   ["attempt >= answered && (!vote || vote.plan === plan || attempt - vote.attempt > 1)", "stuck"],
-])(
-  "after other correct rules, such as %s, the last round has an attack, and only the right card holds",
-  (line, flaw) => {
-    const earlier = correctTables(rounds.slice(0, 4))
-      .with(0, tableFor(rounds[0]!, "voters.length === 2"))
-      .with(3, tableFor(rounds[3]!, line));
-    expect(verdictOn(4, earlier[3]!, earlier.slice(0, 3))).toBe("holds");
-    expect(answerTo({ level: 0, task: "attack", tables: earlier }).kind).toBe(flaw);
-    const verdicts = rounds[4]!.cards.map((card) => verdictOn(5, tableFor(rounds[4]!, card.line), earlier));
-    expect(verdicts).toEqual([flaw, flaw, "holds", "stuck"]);
-  },
-);
+])("after other correct rules, such as %s, only the right card holds in the last round", (line, flaw) => {
+  const earlier = correctTables(rounds.slice(0, 4))
+    .with(0, tableFor(rounds[0]!, "voters.length === 2"))
+    .with(3, tableFor(rounds[3]!, line));
+  expect(verdictOn(4, earlier[3]!, earlier.slice(0, 3))).toBe("holds");
+  const verdicts = rounds[4]!.cards.map((card) => verdictOn(5, tableFor(rounds[4]!, card.line), earlier));
+  expect(verdicts).toEqual([flaw, flaw, "holds", "stuck"]);
+});

@@ -49,7 +49,7 @@ describe("the lab, end to end", needs(whyNoBrowser), () => {
     await page.locator('.pill.kernel[data-status="idle"]').waitFor();
     await page.locator("[data-drawn=true]").waitFor();
     await new LessonOnPage(page).skipAll();
-    await new LessonOnPage(page).useTool("Run all");
+    await new LessonOnPage(page).click("Run all");
 
     // The end of a lesson is drawn when its reader comes there.
     await page.locator(".contents").getByRole("link", { name: "Recap" }).click();

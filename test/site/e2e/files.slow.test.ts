@@ -7,7 +7,7 @@ import { folderOfSuite } from "../../support/folders.ts";
 import type { Browser, Page } from "playwright-core";
 import { launchBrowser } from "../../support/browser.ts";
 import { playOn } from "../../lab/e2e/board.ts";
-import { firstAttack, RepairOnPage } from "../../lab/e2e/opening.ts";
+import { boxes, firstAttack, RepairOnPage } from "../../lab/e2e/opening.ts";
 import { solutions } from "../../course/levels/solutions.ts";
 import { courseSite } from "./site-visit.ts";
 import { StaticServer } from "./static-server.ts";
@@ -128,7 +128,7 @@ describeInBrowser("the front page of the static site", {}, () => {
     const game = new RepairOnPage(page);
     await game.press(...firstAttack, "Repair it");
     await game.submit("voters.length === 2");
-    await game.press("Next round");
+    await game.bounce(1);
     await page.reload();
     await game.see("round 2 of 5");
     expect(await game.board.locator(".program code").first().textContent()).toBe(
@@ -136,8 +136,18 @@ describeInBrowser("the front page of the static site", {}, () => {
     );
   });
 
+  test("opens the link of a challenge, and gives its winner another", async () => {
+    const home = page.url();
+    await page.goto("about:blank");
+    await page.goto(`${home}#without-newest-in-11`);
+    const game = new RepairOnPage(page);
+    await game.see("Break Paxos in 11 moves.");
+    await game.press(...boxes("K2? A2? K2 A2"), "Ask Colaba to try", ...boxes("B3? K3? B3 K3"));
+    expect(await game.board.getByRole("textbox").inputValue()).toBe(`${home}#without-newest-in-9`);
+  });
+
   test("has a level that a visitor can win, with hints from the checker", async () => {
-    await page.getByRole("link", { name: "3 · The stubborn proposer" }).click();
+    await page.evaluate(() => (location.hash = "#level-3"));
     for (const name of ["Hint", "Show a move"]) await page.getByRole("button", { name }).click();
     await page.locator("p.caption", { hasText: "Deliver the request to accept “drains”" }).waitFor();
     await page.getByRole("button", { name: "(tap this)" }).click();

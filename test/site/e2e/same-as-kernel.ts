@@ -49,7 +49,7 @@ function runInKernel(visit: SiteVisit, name: string): Notebook {
 async function runInBrowser(visit: SiteVisit, slug: string): Promise<Notebook> {
   const lesson = await visit.openLesson(slug);
   const { page } = lesson;
-  await lesson.useTool("Run all");
+  await lesson.click("Run all");
   const ended = async (): Promise<Notebook | false> => {
     const text = await page.evaluate(readStored, `lessons/${slug}.ipynb`);
     const notebook = text !== null && parseNotebook(text, slug);

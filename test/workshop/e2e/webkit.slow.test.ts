@@ -7,7 +7,7 @@ import { licenceFiles } from "../../../src/lab/host/licence-files.ts";
 import { startLab } from "../../../src/lab/server/index.ts";
 import { startWorkshop } from "../../../src/workshop/index.ts";
 import type { WebElement } from "selenium-webdriver";
-import { wholeGame } from "../../lab/e2e/opening.ts";
+import { doubleClickMs, wholeGame } from "../../lab/e2e/opening.ts";
 import { buttonsFor, solutions } from "../../course/levels/solutions.ts";
 import { needs } from "../../support/needs.ts";
 import { testsTakeTurns } from "../../support/tests-in-turn.ts";
@@ -129,6 +129,7 @@ describe("WebKit", needs(whyNoWebKit), () => {
           )?.[0];
         }, 20_000);
         await button!.click();
+        if (typeof name === "string") await browser.driver.sleep(doubleClickMs);
       }
       await browser.find(".levels >>> .stake", "invented Paxos");
     });

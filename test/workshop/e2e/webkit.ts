@@ -125,8 +125,7 @@ export class WebKit {
   }
 
   async runAll(): Promise<void> {
-    await this.click(".top button", "Tools");
-    await this.click(".toolbar button", "Run all");
+    await this.click(".top button", "Run all");
   }
 }
 

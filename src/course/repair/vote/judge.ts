@@ -6,19 +6,12 @@
 import { sameData, type Model, type Script, type ScriptAction } from "../../../protocols/core/index.ts";
 import { runOf, type BoardRun } from "../../../tools/board/index.ts";
 import type { Attack, Verdict } from "../repair.ts";
-import type { Line, Table } from "../rule.ts";
+import type { Table } from "../rule.ts";
 import { asTaps, isViolated, replayed, turningPoint, withReplies } from "../runs.ts";
-import { voteModel, withCrashes, type Attempts } from "./model.ts";
+import { trialOf, type Attempts } from "./model.ts";
 import { proposers, voters, type FundVote, type Proposer, type Voter } from "./protocol.ts";
-import { attemptNumbers, rulesFrom, voteRules } from "./rules.ts";
-import {
-  findFlaw,
-  findSecondWinner,
-  playQuietly,
-  type Finding,
-  type QuietAttempt,
-  type States,
-} from "./searches.ts";
+import { attemptNumbers, rulesFrom } from "./rules.ts";
+import { findFlaw, playQuietly, type Finding, type QuietAttempt, type States } from "./searches.ts";
 
 type Flawed = Exclude<Finding, { readonly kind: "holds" }>;
 
@@ -26,32 +19,19 @@ type Flawed = Exclude<Finding, { readonly kind: "holds" }>;
 export function judgeVote(tables: readonly Table[]): Verdict {
   const round = tables.length;
   const found = findFlaw(round, rulesFrom(tables, round < 3 ? "missing" : "correct"));
-  return found.kind === "holds" ? found : staged(found, tables, round);
+  return found.kind === "holds" ? found : staged(found, tables);
 }
 
-/** A run that defeats the learner's rules so far for want of the next rule, and of no later one. */
-export function attackVote(tables: readonly Table[]): Verdict {
-  const round = tables.length + 1;
-  const { name, missing } = voteRules[tables.length]!;
-  const rules = { ...rulesFrom(tables, round <= 3 ? "missing" : "correct"), [name]: missing };
-  const found = round === 3 ? findSecondWinner(rules) : findFlaw(round, rules);
-  return found.kind === "holds" ? found : staged(found, tables, round);
-}
-
-/** @param round the round whose rule is blamed. */
-function staged(found: Flawed, tables: readonly Table[], round: number): Attack {
-  const rules = rulesFrom(tables, "missing");
-  const rule = voteRules[round - 1]!;
+function staged(found: Flawed, tables: readonly Table[]): Attack {
+  const round = tables.length;
   const setting = attemptsIn(found);
-  const modelWith = (line: Line): Model<FundVote> =>
-    withCrashes(voteModel({ ...rules, [rule.name]: line }, tables.length, setting));
-  const line = rules[rule.name];
-  const model = modelWith(line);
+  const trial = trialOf(tables, setting);
+  const model = trial.modelWith(trial.line);
   const script = round < 5 ? newerVotesFirst(found.script) : found.script;
   const start = found.kind === "stuck" ? leadUp(model, script) : wholeRun(model, script, found.kind);
   const end = found.kind === "stuck" ? lastAttempt(runOf(model, start.flat()), found.quiet, round) : [];
   const taps = [...start, ...end];
-  const turn = turningPoint({ rule, line, modelWith }, taps, found.kind === "stuck" ? start.length : 0);
+  const turn = turningPoint(trial, taps, found.kind === "stuck" ? start.length : 0);
   return { kind: found.kind, setting, taps, turn };
 }
 

@@ -10,6 +10,8 @@ import type {
   SheetLens,
 } from "../../../protocols/core/index.ts";
 import { agreement } from "../../../protocols/properties/index.ts";
+import type { Line, Table } from "../rule.ts";
+import type { Trial } from "../runs.ts";
 import {
   fundVote,
   names,
@@ -20,6 +22,7 @@ import {
   type Vote,
   type VoteRules,
 } from "./protocol.ts";
+import { rulesFrom, voteRules } from "./rules.ts";
 
 /** The attempt numbers of Colaba, and those of Dadar. */
 export type Attempts = readonly (readonly number[])[];
@@ -43,6 +46,25 @@ export function voteModel(rules: VoteRules, ruleCount: number, attempts: Attempt
     properties: [agreement()],
     phrases: phrasesFor(rules, isNumberedWith(ruleCount)),
   };
+}
+
+/** A tempting repair that needs no numbers: a voter votes only for the proposer whose question has reached it last. */
+export function lastCallerModel(rules: VoteRules): Model<FundVote> {
+  const loyal: VoteRules = { ...rules, mayVote: (attempt, _, answered) => attempt === answered };
+  const { protocol, ...model } = voteModel(loyal, 3, [[1], [2]]);
+  const step: typeof protocol.step = (state, input, context) => {
+    const isAsked = input.kind === "message" && input.message.kind === "question";
+    return protocol.step(isAsked ? { ...state, answered: 0 } : state, input, context);
+  };
+  return { ...model, protocol: { ...protocol, step } };
+}
+
+/** The last of the learner's rules, in the model of an attack on it. */
+export function trialOf(tables: readonly Table[], attempts: Attempts): Trial<FundVote> {
+  const [rules, rule] = [rulesFrom(tables, "missing"), voteRules[tables.length - 1]!];
+  const modelWith = (line: Line) =>
+    withCrashes(voteModel({ ...rules, [rule.name]: line }, tables.length, attempts));
+  return { rule, line: rules[rule.name], modelWith };
 }
 
 /** The checker may crash a voter and a proposer. */

@@ -231,7 +231,3 @@ export function findFlaw(round: number, rules: VoteRules): Finding {
   }
   return held!;
 }
-
-/** The attack on voting again without asking first. */
-export const findSecondWinner = (rules: VoteRules): Finding =>
-  run(rules, false, { requests: distinctTurns(rules, 2)[0]!, checksSafety: true });

@@ -80,11 +80,8 @@ function OnStage({ columns, historyOf, run, view, step, onTap, picture, isOver, 
 
 /** The sheet has no disks, so where nodes can reboot, their cards stand beside it, or below it if the room is narrow. */
 function OnSheet({ run, view, tapLength, sheet, step, onTap, isOver, room }: PictureProps) {
-  const { ballots, hasVerdicts, seenBy, turnAt } = sheet ?? {};
-  const drawn = useMemo(
-    () => boardSheet(run, view.items, tapLength, sheet),
-    [view, ballots, hasVerdicts, seenBy, turnAt],
-  );
+  const { ballots, hasVerdicts } = sheet ?? {};
+  const drawn = useMemo(() => boardSheet(run, view.items, tapLength, sheet), [view, ballots, hasVerdicts]);
   const isNarrow = room.width < disksWidth + 400;
   // On a phone, the cards of a finished game make way for its outcome.
   const disks = useMemo(() => (isOver && isNarrow ? null : disksIn(run, view)), [view, room]);

@@ -1,5 +1,6 @@
 import { gameLevelNumbered } from "../../../course/levels/index.ts";
 import { openingLevel } from "../../../course/repair/index.ts";
+import { homeUrl } from "../address.ts";
 import { Button } from "../ui/controls.tsx";
 import { reloadIfReachable, useLoaded } from "../ui/loading.tsx";
 import type { LevelProps } from "./props.ts";
@@ -23,7 +24,7 @@ export function LazyLevel({ number, ...props }: LevelProps & { readonly number: 
           {levelReadProblem.value} <Button onClick={() => (levelReadProblem.value = null)}>Close</Button>
         </p>
       )}
-      {state.kind === "ready" && <state.value {...props} />}
+      {state.kind === "ready" && <state.value {...props} home={location.origin + homeUrl} />}
       {levelSaveProblem.value !== null && (
         <p role="alert" class="notice warning">
           Your moves could not be saved: {levelSaveProblem.value} They are safe in this browser, and saving is

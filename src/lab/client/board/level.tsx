@@ -63,7 +63,7 @@ function Game({ level, puzzle, repair, onWin, next }: GameProps & LevelProps) {
       setReplay(replayCorrectly(run, bug!.correctModel));
       setIsRepairing(false);
     };
-    const backdrop = { model, taps, count: taps.length };
+    const backdrop = { model, taps };
     return <repair.View {...{ title, backdrop, onPass }} onBack={() => setIsRepairing(false)} />;
   }
   const isShortened = moves === restored && restored.length < saved.length;

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import type { BoardRun, BoardView, Pointer, Replay, SheetBallots } from "../../../tools/board/index.ts";
+import type { Dare } from "../../../course/repair/play/index.ts";
 import type { Model, ProtocolTypes, Script } from "../../../protocols/core/index.ts";
 
 export type Moves = readonly Script<ProtocolTypes>[];
@@ -47,4 +48,8 @@ export interface LevelProps {
   readonly onWin?: (() => void) | undefined;
   /** The address to be offered after a win. */
   readonly next?: string | undefined;
+  /** The address of the start page, to which the link of a challenge leads. */
+  readonly home?: string;
+  /** The challenge with which the opening game begins, if a link has named one. */
+  readonly dare?: Dare | undefined;
 }

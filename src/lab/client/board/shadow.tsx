@@ -4,6 +4,7 @@ import { style as figureStyle } from "../../../figures/index.ts";
 import { sheetStyle } from "../../../figures/sheet/index.ts";
 import { playerStyle } from "../player/style.ts";
 import boardCss from "./board.css?inline";
+import { ignoreSecondClicks } from "./second-click.ts";
 
 /** Renders a board in a shadow root with the player's styles, which isolates it from those of the page. */
 export function Shadow({
@@ -16,6 +17,7 @@ export function Shadow({
   const host = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const root = host.current!.attachShadow({ mode: "open" });
+    ignoreSecondClicks(root);
     return () => render(null, root);
   }, []);
   useLayoutEffect(() => {

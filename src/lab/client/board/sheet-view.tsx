@@ -18,7 +18,7 @@ import { moveFocus } from "../stage/focus.ts";
 import { boxOf } from "../stage/stage.tsx";
 
 /** A button on a box, or on the head of a column if its row is null. */
-interface Target {
+export interface Target {
   readonly key: string;
   readonly label: string;
   readonly row: number | null;

@@ -1,10 +1,19 @@
 /** What the slides of the levels and of the opening game share: a run on the board, with words beside it. */
 import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
-import { ballotsIn, boardSheet, lensOf, runOf, type SheetSetting } from "../../../tools/board/index.ts";
+import type { Sheet } from "../../../figures/sheet/index.ts";
+import type { ProtocolTypes } from "../../../protocols/core/index.ts";
+import {
+  ballotsIn,
+  boardSheet,
+  lensOf,
+  runOf,
+  type BoardRun,
+  type SheetSetting,
+} from "../../../tools/board/index.ts";
 import { FittedSheet } from "../player/fitted-sheet.tsx";
 import { Coloured } from "../player/panels.tsx";
-import { useFrame, type Shown } from "../repair/scene.tsx";
+import { useFrame, type Shown } from "../repair/use-frame.ts";
 import { Fit } from "./canvas.tsx";
 import { FreeSpace, RunPicture } from "./pictures.tsx";
 
@@ -12,12 +21,23 @@ interface BoardSlideProps extends Shown {
   readonly heading: string;
   readonly count: number;
   readonly sheet?: SheetSetting;
+  /** Changes the sheet before it is drawn. */
+  readonly redraw?: (sheet: Sheet, run: BoardRun<ProtocolTypes>) => Sheet;
   /** Replaces the description of the latest move. */
   readonly caption?: ComponentChildren;
   readonly children?: ComponentChildren;
 }
 
-export function BoardSlide({ heading, model, taps, count, sheet, caption, children }: BoardSlideProps) {
+export function BoardSlide({
+  heading,
+  model,
+  taps,
+  count,
+  sheet,
+  redraw,
+  caption,
+  children,
+}: BoardSlideProps) {
   const { run, view, tapLength, caption: told } = useFrame({ model, taps }, count);
   const ballots = useMemo(
     () => sheet?.ballots ?? (lensOf(model) && ballotsIn(runOf(model, taps.flat()))),
@@ -43,16 +63,17 @@ export function BoardSlide({ heading, model, taps, count, sheet, caption, childr
         </Fit>
       </section>
     );
-  const drawn = boardSheet(run, view.items, tapLength, {
+  const { sheet: plain } = boardSheet(run, view.items, tapLength, {
     ballots,
     hasVerdicts: count === taps.length,
     ...sheet,
   });
+  const drawn = redraw?.(plain, run) ?? plain;
   return (
     <section class="run" aria-label={heading}>
       <p class="stake">{heading}</p>
       <div class="halves">
-        <FittedSheet sheet={drawn.sheet} last={drawn.sheet} values={view.values} />
+        <FittedSheet sheet={drawn} last={drawn} values={view.values} />
         <Fit max={18}>
           {children}
           {words}

@@ -2,8 +2,6 @@
 import { useMemo, useState } from "preact/hooks";
 import { chamberQuestion, meetingWith } from "../../../course/repair/finale/index.ts";
 import {
-  defenceWith,
-  drawnForRepair,
   openingLevel,
   rounds,
   tableOf,
@@ -11,10 +9,25 @@ import {
   type RuleQuestion,
   type Table,
 } from "../../../course/repair/index.ts";
+import {
+  attackOn,
+  briefingOn,
+  colabasView,
+  finalSheet,
+  plans,
+  solutionOf,
+  testOf,
+  underOwnRules,
+  type Beat,
+  type Position,
+} from "../../../course/repair/play/index.ts";
+import type { Sheet } from "../../../figures/sheet/index.ts";
+import { runOf } from "../../../tools/board/index.ts";
 import { letterOf } from "../../shared/deck/slide.ts";
 import { Coloured } from "../player/panels.tsx";
 import { recordedAnswer, tablesOfCards } from "../repair/checker.ts";
-import { Chamber, plans } from "../repair/chamber.tsx";
+import { Chamber } from "../repair/chamber.tsx";
+import type { Shown } from "../repair/use-frame.ts";
 import { BoardSlide } from "./board.tsx";
 import { Fit } from "./canvas.tsx";
 import { howToChoose, indexOfLetter, useBeats, useStatus, type Clicker } from "./clicker.ts";
@@ -35,8 +48,8 @@ export const RoundSlide = (props: RoundProps) =>
  *
  * @returns the beat, and the index of the card that has been picked, or −1.
  */
-function useCards(clicker: Clicker, asking: number, { cards }: RuleQuestion, right: number, first = 0) {
-  const [beat, setBeat] = useBeats(clicker, asking + 1, { first, onPaper: asking });
+function useCards(clicker: Clicker, asking: number, { cards }: RuleQuestion, right: number) {
+  const [beat, setBeat] = useBeats(clicker, asking + 1, { onPaper: asking });
   const [wrong, setWrong] = useState(-1);
   const { press } = clicker;
   clicker.press = (by) => {
@@ -52,18 +65,18 @@ function useCards(clicker: Clicker, asking: number, { cards }: RuleQuestion, rig
   return [beat, beat > asking ? right : wrong] as const;
 }
 
+/** A beat, played by a shortest way. */
+const solved = (beat: Beat) => ({ model: beat.model, taps: solutionOf(beat) }) as unknown as Shown;
+
+const redraw = (sheet: Sheet, run: unknown): Sheet => underOwnRules(sheet, run as Position);
+
 function Round({ round: index, clicker }: RoundProps) {
   const round = rounds[index]!;
   const tables = useMemo(() => correctTables(index), [index]);
   const ownTables = tablesOfCards(openingLevel, index);
   const right = ownTables.indexOf(tableOf(round.rule, round.rule.correct));
-  // The lesson's own rules and cards all have recorded attacks.
-  const attackOn = (task: "attack" | "judge", tried: readonly Table[]) => {
-    const attack = recordedAnswer({ level: openingLevel, task, tables: tried }, rounds) as Attack;
-    return { ...attack, model: round.modelOf(tried, attack.setting as never) };
-  };
-  const { model, taps, turn } = useMemo(() => attackOn("attack", tables), [index]);
-  const [beat, picked] = useCards(clicker, taps.length + 1, round, right, 1);
+  const { model, taps } = useMemo(() => solved(attackOn(tables)), [index]);
+  const [beat, picked] = useCards(clicker, taps.length + 1, round, right);
   useStatus(
     clicker,
     beat <= taps.length ? `move ${beat} of ${taps.length}` : picked === right ? "" : howToChoose,
@@ -71,31 +84,33 @@ function Round({ round: index, clicker }: RoundProps) {
   const answer = useMemo(() => {
     if (picked === -1) return null;
     const tried = [...tables, ownTables[picked]!];
-    return picked === right ? defenceWith(tried) : attackOn("judge", tried);
+    if (picked === right) return solved(testOf(tried));
+    // Every card has a recorded attack.
+    const attack = recordedAnswer({ level: openingLevel, tables: tried }, rounds) as Attack;
+    return { taps: attack.taps, model: round.modelOf(tried, attack.setting as never) };
   }, [picked]);
-  const repaired = useMemo(() => drawnForRepair(model, tables), [model]);
+  const { position, isColabasView } = useMemo(
+    () => briefingOn(tables, runOf(model, taps.flat()) as unknown as Position),
+    [model],
+  );
   const title = `Round ${index + 1}`;
   if (beat <= taps.length) {
     const { goal, briefing, outcome } = round.attack;
     const caption = beat === taps.length ? <p class="ending harmful">{outcome}</p> : undefined;
     return (
-      <BoardSlide heading={`${title}. ${goal}`} {...{ model, taps, caption }} count={beat}>
+      <BoardSlide heading={`${title}. ${goal}`} {...{ model, taps, caption, redraw }} count={beat}>
         <p class="soft">{briefing}</p>
       </BoardSlide>
     );
   }
-  const cards = <Cards {...{ clicker, picked, right }} question={round} />;
+  const caption = <Cards {...{ clicker, picked, right }} question={round} />;
   const heading = `${title}. ${round.question}`;
-  if (answer) return <BoardSlide {...answer} {...{ heading }} count={answer.taps.length} caption={cards} />;
-  // Only the last question is about what one proposer knows.
-  const seen = index === rounds.length - 1 ? turn : null;
+  if (answer) return <BoardSlide {...answer} {...{ heading, caption, redraw }} count={answer.taps.length} />;
   return (
     <BoardSlide
-      {...{ heading, taps }}
-      model={repaired}
-      count={seen?.after ?? taps.length}
-      sheet={{ seenBy: seen?.node, hasVerdicts: seen === null }}
-      caption={cards}
+      {...{ heading, model, taps, caption }}
+      count={taps.length}
+      redraw={() => (isColabasView ? colabasView(position, false) : finalSheet(position, 0, true))}
     />
   );
 }

@@ -1,7 +1,9 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { allLevels, type Level, type Listed } from "../../../course/levels/index.ts";
 import { openingLevel, openingTitle } from "../../../course/repair/index.ts";
+import { dareIn } from "../../../course/repair/play/index.ts";
 import { formatCount } from "../../../text/index.ts";
+import { isLevelWon } from "../../shared/level-results.ts";
 import { lessonNumber } from "../../shared/paths.ts";
 import { LazyLevel } from "../board/lazy-level.tsx";
 import { levelResults } from "../board/results.ts";
@@ -17,7 +19,7 @@ export const games: readonly Game[] = [
 
 const linkTo = (level: number): string => `#level-${level}`;
 const linkedLevel = (): number | undefined =>
-  games.find(({ number }) => linkTo(number) === location.hash)?.number;
+  dareIn(location.hash) ? openingLevel : games.find(({ number }) => linkTo(number) === location.hash)?.number;
 
 interface LevelsProps {
   readonly first: number;
@@ -25,15 +27,19 @@ interface LevelsProps {
   readonly course: string | undefined;
 }
 
-/** The level that the address names, or else `first`, above the list of all levels with the learner's results. */
+/** The level that the address names, or else `first`. The list of all levels follows, except under a newcomer's unfinished opening game. */
 export function Levels({ first, course }: LevelsProps) {
   const [current, setCurrent] = useState(() => linkedLevel() ?? first);
+  const [dare, setDare] = useState(() => dareIn(location.hash));
+  const hasList =
+    current !== openingLevel || games.some(({ number }) => isLevelWon(levelResults.value, number));
   const place = useRef<HTMLDivElement>(null);
   useListeners((signal) => {
     const follow = (): void => {
       const linked = linkedLevel();
       if (linked === undefined) return;
       setCurrent(linked);
+      setDare(dareIn(location.hash));
       place.current!.focus({ preventScroll: true });
       place.current!.scrollIntoView();
     };
@@ -43,17 +49,20 @@ export function Levels({ first, course }: LevelsProps) {
   return (
     <div class="levels" ref={place} tabIndex={-1}>
       <LazyLevel
-        key={current}
+        key={dare ?? current}
         number={current}
+        dare={dare}
         next={
           current === openingLevel ? course : current < allLevels.length ? linkTo(current + 1) : undefined
         }
       />
-      <nav aria-label="Levels">
-        {games.map((level) => (
-          <LevelLink key={level.number} level={level} isCurrent={level.number === current} />
-        ))}
-      </nav>
+      {hasList && (
+        <nav aria-label="Levels">
+          {games.map((level) => (
+            <LevelLink key={level.number} level={level} isCurrent={level.number === current} />
+          ))}
+        </nav>
+      )}
     </div>
   );
 }

@@ -35,7 +35,7 @@ import { PathEnd } from "../home/path-end.tsx";
 import { countedSections, isFinished } from "../../shared/sections.ts";
 import { visibleHeadings } from "../../shared/spoilers.ts";
 import { EarlierCopyPage } from "./earlier-copy.tsx";
-import { Interrupt, Toolbar, ToolsButton, useTools } from "./toolbar.tsx";
+import { Interrupt, RunAll, Toolbar, ToolsButton, useTools } from "./toolbar.tsx";
 import type { CellEdits } from "../model/cell-edits.ts";
 import type { KernelStatus } from "../../host/kernel.ts";
 import type { Saver, SaveState } from "../model/saver.ts";
@@ -219,6 +219,7 @@ function LessonHeader({ model, sections, tools }: HeaderProps) {
       <span class="pill kernel" data-status={status}>
         {kernelLabels[status]}
       </span>
+      <RunAll model={model} />
       <PresentLink slug={model.slug} />
       <ToolsButton isOpen={tools} />
     </Header>

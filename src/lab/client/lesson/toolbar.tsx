@@ -28,7 +28,13 @@ export function ToolsButton({ isOpen }: { readonly isOpen: Signal<boolean> }) {
   );
 }
 
-/** The actions that apply to the whole lesson. */
+export const RunAll = ({ model }: LessonProps) => (
+  <Button class="run-all" onClick={() => model.runAll()}>
+    {translate("Run all")}
+  </Button>
+);
+
+/** The other actions that apply to the whole lesson. */
 export function Toolbar({ model, isListOpen }: Props) {
   const { runner } = model;
   const isBusy = runner.status.value === "busy";
@@ -36,7 +42,6 @@ export function Toolbar({ model, isListOpen }: Props) {
   useToolbarKeys(bar);
   return (
     <div class="toolbar" role="toolbar" aria-label="Run this lesson" data-busy={isBusy} ref={bar}>
-      <Button onClick={() => model.runAll()}>{translate("Run all")}</Button>
       <BringUpToDate model={model} />
       <Interrupt model={model} />
       <Button onClick={() => void runner.restart()}>

@@ -1,7 +1,8 @@
-/** The illustrations of the opening game. Their colours are in opening.css, so that they follow the theme. */
+/** The illustrations of the opening game. Their colours are in its style sheets, so that they follow the theme. */
+import type { Mood } from "../../../course/repair/play/index.ts";
 
 const wave = (y: number, length: number, height: number, from: number): string =>
-  `M${from} ${y}q${length / 4} ${-height} ${length / 2} 0${`t${length / 2} 0`.repeat(Math.ceil(3000 / length))}V330H${from}Z`;
+  `M${from} ${y}q${length / 4} ${-height} ${length / 2} 0${`t${length / 2} 0`.repeat(Math.ceil(3000 / length))}V420H${from}Z`;
 const arch = (x: number, w: number, top: number): string =>
   `M${x - w} 290V${top + w * 1.3}Q${x - w} ${top + w * 0.45} ${x} ${top}Q${x + w} ${top + w * 0.45} ${x + w} ${top + w * 1.3}V290Z`;
 const dome = (x: number, y: number, r: number): string =>
@@ -25,6 +26,7 @@ const towers = [
 export const flood = `<svg viewBox="0 0 1366 310" preserveAspectRatio="xMinYMax slice" role="img" aria-label="Mumbai under water: a bus and a taxi are stranded before the Gateway of India.">
 <pattern id="rain" width="58" height="66" patternUnits="userSpaceOnUse" patternTransform="rotate(14)"><path class="rain" d="M6 4v15M25 36v15M44 17v12"/></pattern>
 <linearGradient id="fade" x2="0" y2="1"><stop stop-color="#000"/><stop offset=".35" stop-color="#fff"/></linearGradient><mask id="sky"><rect y="0" width="2000" height="290" fill="url(#fade)"/></mask>
+<circle class="sun" cx="400" cy="96" r="30"/>
 ${towers.map(([x, w, y]) => `<rect class="far" x="${x}" y="${y}" width="${w}" height="${290 - y!}"/>`).join("")}
 <path class="mid-ground" d="M352 290V146h158V290ZM404 146v-20h54v20Z${dome(431, 126, 25)}${dome(366, 146, 12)}${dome(496, 146, 12)}"/>
 ${[0, 1, 2].flatMap((r) => [0, 1, 2, 3, 4, 5, 6].map((c) => `<rect class="lit" x="${364 + c * 21}" y="${157 + r * 20}" width="8" height="11" rx="3" opacity="${(r * 3 + c * 5) % 4 ? 0.35 : 1}"/>`)).join("")}
@@ -43,12 +45,32 @@ export const planIcons = [
   `<svg viewBox="0 0 48 44" aria-hidden="true"><circle cx="17" cy="26" r="11"/><path d="M17 19v14M11 22.5l12 7M23 22.5l-12 7M5 42h24M17 15V5h21v8"/><path class="filled" d="M38 18q5 7 5 9.5a5 5 0 0 1-10 0q0-2.5 5-9.5Z"/></svg>`,
 ];
 
+/** The description and the features of each face. */
+const faces: Readonly<Record<Mood | "beaten", readonly [string, string]>> = {
+  sly: [
+    "searching",
+    `<circle class="filled" cx="28" cy="50" r="4"/><path d="M21 39l13 4M30 69h14M75 64l19 21q-10 13-30 9"/><circle class="face" cx="63" cy="50" r="18"/><circle class="filled" cx="66" cy="50" r="8"/>`,
+  ],
+  glad: [
+    "laughing",
+    `<path d="M22 49q6-9 12 0M54 49q6-9 12 0M24 92 8 80M64 92l16-12"/><path class="filled" d="M28 59h32q-2 14-16 14t-16-14Z"/>`,
+  ],
+  shocked: [
+    "shocked",
+    `<circle cx="29" cy="47" r="9"/><circle cx="59" cy="47" r="9"/><circle class="filled" cx="31" cy="47" r="2"/><circle class="filled" cx="61" cy="47" r="2"/><ellipse cx="44" cy="68" rx="5" ry="6"/><path d="M88 22l8-9M93 32l12-3M78 17l2-11"/>`,
+  ],
+  sour: [
+    "sulking",
+    `<path d="M21 41l14 6M67 41l-14 6M32 70q12-10 24 0"/><circle class="filled" cx="29" cy="53" r="3"/><circle class="filled" cx="59" cy="53" r="3"/>`,
+  ],
+  beaten: [
+    "with a white flag",
+    `<path d="M23 43l10 10m0-10-10 10M55 43l10 10m0-10-10 10M31 68q4-5 8.5 0t8.5 0t8.5 0M64 94q24 4 30-12M92 92 97 8"/><path class="flag" d="M97 9q7-5 13 0t12 1l-1 26q-6 4-12-1t-13.5 0Z"/>`,
+  ],
+};
+
 export const checker = (
-  hasGivenUp: boolean,
-): string => `<svg viewBox="0 0 124 104" role="img" aria-label="The checker${hasGivenUp ? ", with a white flag" : ", searching"}">
+  mood: keyof typeof faces,
+): string => `<svg viewBox="0 0 124 104" role="img" aria-label="The checker, ${faces[mood][0]}">
 <path d="M44 26V15M24 102V92q0-7 8-7h24q8 0 8 7v10"/><circle class="filled" cx="44" cy="11" r="4"/><rect class="face" x="10" y="26" width="68" height="54" rx="14"/><path d="M4 46v14M84 46v14"/>
-${
-  hasGivenUp
-    ? `<path d="M23 43l10 10m0-10-10 10M55 43l10 10m0-10-10 10M31 68q4-5 8.5 0t8.5 0t8.5 0M64 94q24 4 30-12M92 92 97 8"/><path class="flag" d="M97 9q7-5 13 0t12 1l-1 26q-6 4-12-1t-13.5 0Z"/>`
-    : `<circle class="filled" cx="28" cy="50" r="4"/><path d="M21 39l13 4M30 69h14M75 64l19 21q-10 13-30 9"/><circle class="face" cx="63" cy="50" r="18"/><circle class="filled" cx="66" cy="50" r="8"/>`
-}</svg>`;
+${faces[mood][1]}</svg>`;

@@ -2,10 +2,9 @@ import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import { chamberStyle, drawSeats } from "../../../figures/chamber/index.ts";
 import type { Meeting } from "../../../course/repair/finale/index.ts";
+import { plans } from "../../../course/repair/play/index.ts";
 import { formatList } from "../../../text/index.ts";
 import { SheetSvg } from "../player/sheet-svg.tsx";
-
-export const plans = ["drains", "pumps"];
 
 export function Chamber({
   meeting,

@@ -17,7 +17,6 @@ import { startWorker } from "../in-browser/start-worker.ts";
 import recordedJson from "./recorded.json";
 
 interface Recorded {
-  readonly attack?: Verdict;
   readonly cards: readonly { readonly table: Table; readonly verdict: Verdict }[];
 }
 
@@ -28,24 +27,16 @@ export const tablesOfCards = (level: number, round: number): readonly Table[] =>
   recorded[level]![round]!.cards.map(({ table }) => table);
 
 /** The recorded answer, which applies only if all earlier rules have the tables of our own. */
-export function recordedAnswer(
-  { level, task, tables }: Question,
-  repairs: readonly Repair[],
-): Verdict | undefined {
-  const earlier = task === "attack" ? tables : tables.slice(0, -1);
+export function recordedAnswer({ level, tables }: Question, repairs: readonly Repair[]): Verdict | undefined {
+  const earlier = tables.slice(0, -1);
   if (!earlier.every((table, index) => table === tableOf(repairs[index]!.rule, repairs[index]!.rule.correct)))
     return undefined;
-  const { attack, cards } = recorded[level]![earlier.length]!;
-  return task === "attack" ? attack : cards.find(({ table }) => table === tables.at(-1))?.verdict;
+  return recorded[level]![earlier.length]!.cards.find(({ table }) => table === tables.at(-1))?.verdict;
 }
 
 /** Whether the script's words are about this run. After an unusual earlier rule, the checker may have found another. */
-export function isScripted(level: number, round: number, { taps }: Attack): boolean {
-  const { attack, cards } = recorded[level]![round]!;
-  return [attack, ...cards.map(({ verdict }) => verdict)].some(
-    (one) => one && "taps" in one && sameData(one.taps, taps),
-  );
-}
+export const isScripted = (level: number, round: number, { taps }: Attack): boolean =>
+  recorded[level]![round]!.cards.some(({ verdict }) => "taps" in verdict && sameData(verdict.taps, taps));
 
 /** Sends a task to a new worker, and terminates the worker once it has answered, has failed, or is no longer wanted. */
 async function ask<Answer>(

@@ -83,7 +83,7 @@ function Editor({ question: { rule, legend }, draft, mistake, replaced, onLine }
 }
 
 /** Says that the checker is at work, and lets the learner stop it. */
-export const Thinking = ({ isBusy, problem, stop }: Work) => (
+const Thinking = ({ isBusy, problem, stop }: Work) => (
   <p class={problem ? "thinking warning" : "thinking"} role="status">
     {problem}
     {isBusy && (

@@ -9,17 +9,18 @@ import {
   type Meeting,
 } from "../../../course/repair/finale/index.ts";
 import { openingLevel, rounds, type Table } from "../../../course/repair/index.ts";
+import { challenges, plans, sandbags, type Challenge } from "../../../course/repair/play/index.ts";
 import type { SavedRepair } from "../../shared/level-results.ts";
 import type { LevelProps } from "../board/props.ts";
 import { SheetSvg } from "../player/sheet-svg.tsx";
 import { prefersReducedMotion } from "../stage/motion.ts";
 import { checker } from "./art.ts";
-import { Chamber, plans } from "./chamber.tsx";
+import { Chamber } from "./chamber.tsx";
 import { Choose } from "./choose.tsx";
-import { Art } from "./first-screen.tsx";
+import { Art } from "./city.tsx";
 import { Program } from "./program.tsx";
-import { replacedLines, usableRepairs } from "./repairing.tsx";
-import { Screen } from "./scene.tsx";
+import { replacedLines, usableRepairs } from "./saved-rules.ts";
+import { Screen } from "./screen.tsx";
 import { useRuleInput } from "./use-rule-input.ts";
 
 export interface FinaleProps extends Pick<LevelProps, "next"> {
@@ -28,9 +29,10 @@ export interface FinaleProps extends Pick<LevelProps, "next"> {
   /** Whether the fifth rule has only just passed. */
   readonly isFresh: boolean;
   readonly onChange: (repairs: readonly SavedRepair[]) => void;
+  readonly onChallenge: (challenge: Challenge) => void;
 }
 
-export function Finale({ repairs, isFresh, next, onChange }: FinaleProps) {
+export function Finale({ repairs, isFresh, next, onChange, onChallenge }: FinaleProps) {
   const [isSearching, setIsSearching] = useState(isFresh);
   const five = repairs.slice(0, rounds.length);
   const sixth = usableRepairs(repairs, [...rounds, chamberQuestion])[rounds.length];
@@ -47,7 +49,9 @@ export function Finale({ repairs, isFresh, next, onChange }: FinaleProps) {
   );
   if (isSearching) return <Search {...rules} onDone={() => setIsSearching(false)} />;
   if (meeting?.signed.length === 1)
-    return <Won {...rules} {...{ meeting, next, restart }} lines={rules.lines.with(0, sixth!.line)} />;
+    return (
+      <Won {...rules} {...{ meeting, next, restart, onChallenge }} lines={rules.lines.with(0, sixth!.line)} />
+    );
   // A single run judges the sixth rule.
   return (
     <SixthQuestion
@@ -67,7 +71,7 @@ interface Rules {
 
 const Score = ({ count, hasGivenUp }: { readonly count: number; readonly hasGivenUp: boolean }) => (
   <div class="tried">
-    <Art class="checker" svg={checker(hasGivenUp)} />
+    <Art class="checker" svg={checker(hasGivenUp ? "beaten" : "sly")} />
     <p>
       <b>{count.toLocaleString("en")}</b> situations tried, with three voters and three attempts.{" "}
       <strong>{hasGivenUp ? "The checker gives up." : "None has both plans signed."}</strong>
@@ -193,7 +197,8 @@ function Won({
   meeting,
   next,
   restart,
-}: Rules & Restart & Pick<LevelProps, "next"> & { readonly meeting: Meeting }) {
+  onChallenge,
+}: Rules & Restart & Pick<FinaleProps, "next" | "onChallenge"> & { readonly meeting: Meeting }) {
   return (
     <Screen
       stake={
@@ -205,12 +210,22 @@ function Won({
     >
       <Score count={states} hasGivenUp />
       <Chamber meeting={meeting}>{chamberQuestion.cards[1].reply}</Chamber>
+      <div class="dares" role="group" aria-labelledby="dares">
+        <p class="challenge" id="dares">
+          Take one rule away, break Paxos, and challenge a friend.
+        </p>
+        {challenges.map((challenge) => (
+          <button type="button" class="card" key={challenge.slug} onClick={() => onChallenge(challenge)}>
+            {sandbags[challenge.round]}
+          </button>
+        ))}
+      </div>
       <div class="speech">
         <Program lines={lines} isNamed />
         <p class="soft">
-          Databases use Paxos to keep their copies in agreement. Your lines are three of its five rules, and
-          we gave you the others: numbered attempts (the <b>unique-ballot rule</b>) and answers (the{" "}
-          <b>promise rule</b>). A search this small is not yet a proof.
+          With your numbered attempts (the <b>unique-ballot rule</b>) and honest answers (the{" "}
+          <b>promise rule</b>), that is the whole protocol. Databases use it to keep their copies in
+          agreement. A search this small is not yet a proof.
         </p>
       </div>
       <p class="outcome choices">

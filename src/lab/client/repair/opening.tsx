@@ -1,37 +1,29 @@
-/** "Beat the checker": five rounds of attack and repair, and then the finale. */
-import { useMemo, useRef, useState } from "preact/hooks";
-import {
-  defenceWith,
-  drawnForRepair,
-  openingLevel,
-  openingTitle,
-  rounds,
-} from "../../../course/repair/index.ts";
-import type { SavedRepair } from "../../shared/level-results.ts";
-import type { LevelProps, Moves } from "../board/props.ts";
+/** "Beat the checker": five rounds of attack and repair, the finale, and the challenges. */
+import { useRef, useState } from "preact/hooks";
+import { labUrl } from "../../../course/levels/index.ts";
+import { openingLevel, openingTitle, rounds } from "../../../course/repair/index.ts";
+import type { Dare } from "../../../course/repair/play/index.ts";
+import { isLevelWon, type SavedRepair } from "../../shared/level-results.ts";
+import type { LevelProps } from "../board/props.ts";
 import { savedGames, saveLevel } from "../board/results.ts";
 import { Shadow } from "../board/shadow.tsx";
 import { reloadIfReachable, useLoaded } from "../ui/loading.tsx";
-import { Attacking } from "./attack.tsx";
+import { ChallengeGame } from "./challenge.tsx";
+import cityCss from "./city.css?inline";
 import type { FinaleProps } from "./finale.tsx";
 import openingCss from "./opening.css?inline";
-import { Program } from "./program.tsx";
 import repairCss from "./repair.css?inline";
-import { OwnRule, praiseFor, Repairing, usableRepairs } from "./repairing.tsx";
-import { Around, Screen, type Backdrop, type Trial } from "./scene.tsx";
-import { Watch } from "./watch.tsx";
+import { Round } from "./round.tsx";
+import { usableRepairs } from "./saved-rules.ts";
+import { Around, Screen } from "./screen.tsx";
 
 export function Opening(props: LevelProps) {
   return (
-    <Shadow css={repairCss + openingCss}>
+    <Shadow css={repairCss + openingCss + cityCss}>
       <Game {...props} />
     </Shadow>
   );
 }
-
-type Phase =
-  | { readonly kind: "attack" | "defence"; readonly isFresh?: boolean }
-  | { readonly kind: "repair"; readonly backdrop: Backdrop };
 
 /** The finale, which is loaded later, judges whatever follows five usable rules. */
 function savedRules(): readonly SavedRepair[] {
@@ -40,67 +32,50 @@ function savedRules(): readonly SavedRepair[] {
   return usable.length === rounds.length ? saved : usable;
 }
 
-function Game({ onWin, next }: LevelProps) {
+function Game({ onWin, next, home = labUrl, dare: linked }: LevelProps) {
   const [repairs, setRepairs] = useState(savedRules);
-  const [phase, setPhase] = useState<Phase>({ kind: "attack" });
+  // A rule is saved before its round has ended.
+  const [round, setRound] = useState(Math.min(repairs.length, rounds.length));
+  const [isFresh, setIsFresh] = useState(false);
+  const [dare, setDare] = useState<Dare | undefined>(linked);
   const isContinued = useRef(false);
-  const tables = repairs.map(({ table }) => table);
-  const keep = (changed: readonly SavedRepair[], kind: "attack" | "defence"): void => {
-    const isWon = changed.length === rounds.length;
+  const keep = (changed: readonly SavedRepair[]): void => {
     setRepairs(changed);
-    setPhase({ kind });
-    saveLevel(openingLevel, { moves: [], repairs: changed, best: isWon ? rounds.length : null });
-    if (isWon) onWin?.();
+    saveLevel(openingLevel, { moves: [], repairs: changed });
   };
-  const round = phase.kind === "defence" ? repairs.length - 1 : repairs.length;
-  const lines = repairs.map(({ line }) => line);
-  const aside = ({ line = lines[round], isGuilty }: Trial) => (
-    <Program
-      lines={[...lines.slice(0, round), line ?? rounds[round]!.missingLine]}
-      isLastOurs={line === undefined}
-      guilty={isGuilty ? round : undefined}
-    />
-  );
-  const around = {
-    title: openingTitle,
-    progress: <Progress round={round} isWon={repairs.length > rounds.length} />,
-    aside,
-    isContinued,
+  const win = (): void => {
+    saveLevel(openingLevel, { best: rounds.length });
+    onWin?.();
   };
   function screen() {
-    if (phase.kind === "defence")
-      return <Defence repairs={repairs} onDone={() => setPhase({ kind: "attack", isFresh: true })} />;
-    if (round >= rounds.length) {
-      const isFresh = phase.kind === "attack" && phase.isFresh === true;
-      return <LazyFinale {...{ repairs, next, isFresh }} onChange={(changed) => keep(changed, "attack")} />;
-    }
-    if (phase.kind === "repair") {
-      const onPass = (repair: SavedRepair): void => keep([...repairs, repair], "defence");
+    if (dare) return <ChallengeGame {...{ dare, home }} onDone={() => setDare(undefined)} />;
+    if (round === rounds.length) {
+      const onChange = (changed: readonly SavedRepair[]): void => {
+        keep(changed);
+        setIsFresh(false);
+        if (changed.length === 0) setRound(0);
+        // A reload during the last round's test has skipped its end.
+        else if (!isLevelWon(savedGames(), openingLevel)) win();
+      };
       return (
-        <Repairing
-          level={openingLevel}
-          repairs={rounds}
-          earlier={tables}
-          backdrop={phase.backdrop}
-          onPass={onPass}
+        <LazyFinale
+          {...{ repairs, next, isFresh, onChange }}
+          onChallenge={(challenge) => setDare({ challenge })}
         />
       );
     }
+    const earlier = repairs.slice(0, round);
+    const onDone = (): void => {
+      setRound(round + 1);
+      setIsFresh(true);
+      if (round + 1 === rounds.length) win();
+    };
     return (
-      <Attacking
-        tables={tables}
-        savedMoves={(savedGames()[openingLevel]?.moves ?? []) as Moves}
-        onMoves={(moves) => saveLevel(openingLevel, { moves })}
-        onDone={(backdrop) =>
-          setPhase({
-            kind: "repair",
-            backdrop: { ...backdrop, model: drawnForRepair(backdrop.model, tables) },
-          })
-        }
-      />
+      <Round key={round} repairs={earlier} onPass={(rule) => keep([...earlier, rule])} onDone={onDone} />
     );
   }
-  return <Around.Provider value={around}>{screen()}</Around.Provider>;
+  const progress = dare ? "a challenge" : <Progress round={round} isWon={repairs.length > rounds.length} />;
+  return <Around.Provider value={{ title: openingTitle, progress, isContinued }}>{screen()}</Around.Provider>;
 }
 
 const Progress = ({ round, isWon }: { readonly round: number; readonly isWon: boolean }) => (
@@ -111,29 +86,6 @@ const Progress = ({ round, isWon }: { readonly round: number; readonly isWon: bo
     {round < rounds.length ? `round ${round + 1} of ${rounds.length}` : isWon ? "won" : "one more question"}
   </>
 );
-
-function Defence({ repairs, onDone }: Pick<FinaleProps, "repairs"> & { readonly onDone: () => void }) {
-  const [round, last] = [repairs.length - 1, repairs.at(-1)!];
-  const isLast = repairs.length === rounds.length;
-  const briefing = (
-    <>
-      <OwnRule repair={rounds[round]!} line={last.line} />
-      <p>{praiseFor(openingLevel, round, rounds[round]!, last)}</p>
-    </>
-  );
-  return (
-    <Watch
-      stake="✓ Your rule stops this attack."
-      class="replay"
-      briefing={briefing}
-      {...useMemo(() => defenceWith(repairs.map(({ table }) => table)), [repairs])}
-      turn={rounds[round]!.insight}
-      turnLabel="This is all that Colaba knows."
-      outcome={<p class="ending met">{rounds[round]!.verdict}</p>}
-      next={{ label: isLast ? "Try every order" : "Next round", act: onDone }}
-    />
-  );
-}
 
 /** The finale needs the simulator, which the first screen should not wait for. */
 function LazyFinale(props: FinaleProps) {

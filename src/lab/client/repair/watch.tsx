@@ -1,29 +1,58 @@
+/** The screens of a level's repair, which show a run on the stage. */
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { ballotsIn, lensOf, runOf } from "../../../tools/board/index.ts";
-import type { Attack } from "../../../course/repair/index.ts";
+import type { Repair } from "../../../course/repair/index.ts";
+import { Floor } from "../board/floor.tsx";
+import { Meters } from "../board/panels.tsx";
 import { Coloured } from "../player/panels.tsx";
 import { stepByKey, StepBar } from "../player/steps.tsx";
 import { prefersReducedMotion, readingMs } from "../stage/motion.ts";
-import { Scene, useFrame, type Shown, type Trial } from "./scene.tsx";
+import { Screen, type ScreenProps } from "./screen.tsx";
+import { useFrame } from "./use-frame.ts";
+import type { Defeat } from "./use-judge.ts";
 
-interface WatchProps extends Shown, Pick<Trial, "line"> {
-  readonly stake: string;
-  readonly class?: string;
+interface SceneProps extends Omit<ScreenProps, "children"> {
+  readonly game: ReturnType<typeof useFrame>;
   readonly briefing: ComponentChildren;
-  /** Whether the run defeats its rule. Otherwise it stops to show what a proposer knows, and not where the rule went wrong. */
-  readonly isAttack?: boolean;
-  /** Where the run stops by itself, and the words that introduce what happens there. */
-  readonly turn?: Attack["turn"] | undefined;
-  readonly turnLabel?: string;
-  /** Shown once the run is over. */
+  readonly caption?: ComponentChildren;
   readonly outcome?: ComponentChildren;
-  /** The way on, which does not have to wait for the end of the run. */
-  readonly next: { readonly label: string; readonly act: () => void };
+  /** The buttons below the run. */
+  readonly bar?: ComponentChildren;
+  readonly onBack: () => void;
 }
 
-/** Plays a run up to its turning point, and then to its end. */
-export function Watch({ model, taps, isAttack, turn, turnLabel, outcome, next, ...scene }: WatchProps) {
+export function Scene({ game, briefing, caption, outcome, bar, onBack, ...screen }: SceneProps) {
+  const { run, view } = game;
+  return (
+    <Screen {...screen} class={`${screen.class ?? ""} ${run.broken ? "over" : ""}`}>
+      <div class="speech">{briefing}</div>
+      <Meters run={run} legend={view} />
+      <Floor {...game} picture="stage" isOver={false} />
+      <p class="caption" role="status">
+        {caption ?? <Coloured text={game.caption} values={view.values} />}
+      </p>
+      <div class="outcome" role="status">
+        {outcome}
+      </div>
+      {bar}
+      <button type="button" class="link rules" onClick={onBack}>
+        Back to your run
+      </button>
+    </Screen>
+  );
+}
+
+interface WatchProps extends Pick<SceneProps, "onBack"> {
+  readonly repair: Repair;
+  readonly defeat: Defeat;
+  /** The way on, which does not have to wait for the end of the run. */
+  readonly onDone: () => void;
+}
+
+/** Plays the checker's run against a rule up to its turning point, and then to its end. */
+export function Watch({ repair, defeat: { line, table, attack, reply }, onDone, onBack }: WatchProps) {
+  const { taps, turn } = attack;
+  const model = useMemo(() => repair.modelOf([table], attack.setting as never), [attack]);
   const [count, setCount] = useState(1);
   const [isPaused, setIsPaused] = useState(prefersReducedMotion);
   const [isAtTurn, isOver] = [count === turn?.after, count === taps.length];
@@ -38,34 +67,46 @@ export function Watch({ model, taps, isAttack, turn, turnLabel, outcome, next, .
   }, [count, isPlaying]);
   const remark = isAtTurn ? turn! : undefined;
   const game = useFrame({ model, taps }, count, remark?.node);
-  const ballots = useMemo(() => lensOf(model) && ballotsIn(runOf(model, taps.flat())), [model, taps]);
-  const seenBy = isAttack ? undefined : remark?.node;
   const play = (): void => (isPlaying ? setIsPaused(true) : goTo(isOver ? 1 : count + 1, false));
   const steps = {
     step: count,
     last: taps.length,
     go: (to: number) => goTo(to, isPaused || to !== count + 1),
   };
+  const briefing = (
+    <p class="own-rule">
+      <span>
+        {repair.question} <strong>{repair.cards.find((card) => card.line === line)?.words}</strong>
+      </span>
+      <code>
+        {repair.rule.name}: {line}
+      </code>
+    </p>
+  );
   const caption = remark && (
     <span class="turning-point">
-      <strong>{turnLabel}</strong> <Coloured text={remark.text} values={game.view.values} />
+      <strong>Your rule makes the difference here.</strong>{" "}
+      <Coloured text={remark.text} values={game.view.values} />
     </span>
+  );
+  const outcome = isOver && (
+    <>
+      <p class="ending harmful">✕ {repair.flaws[attack.kind]}</p>
+      {reply && <p>{reply}</p>}
+    </>
   );
   const bar = (
     <StepBar {...steps} isPlaying={isPlaying} onPlay={play}>
-      <button type="button" class={isOver ? "onward primary" : "onward"} onClick={next.act}>
-        {next.label}
+      <button type="button" class={isOver ? "onward primary" : "onward"} onClick={onDone}>
+        Try another rule
       </button>
     </StepBar>
   );
   return (
     <Scene
-      {...scene}
-      {...{ game, caption, bar }}
-      class={`${scene.class ?? ""} ${isAtTurn && !isOver ? "stopped" : ""} ${isAtTurn && isAttack ? "at-turn" : ""}`}
-      sheet={{ ballots, seenBy, hasVerdicts: isOver || seenBy !== undefined, turnAt: remark?.node }}
-      isGuilty={isAttack && count >= (turn?.after ?? taps.length)}
-      outcome={isOver && outcome}
+      {...{ game, briefing, caption, outcome, bar, onBack }}
+      stake="The checker has found a way to beat your rule."
+      class={`${isAtTurn && !isOver ? "stopped" : ""} ${isAtTurn ? "at-turn" : ""}`}
       onKeyDown={(event) => stepByKey(event, steps)}
     />
   );

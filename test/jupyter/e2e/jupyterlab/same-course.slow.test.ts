@@ -68,7 +68,8 @@ describe("in JupyterLab", { timeout: 240_000, ...needs(whyNoJupyterLab, whyNoBro
     await game.press(...firstAttack, "Repair it", "Write your own");
     // Outside an editor, JupyterLab takes a, b and x for commands.
     await game.board.getByRole("textbox").pressSequentially("Math.max(voters.length, 0) > 1 // ab");
-    await game.press("Let the checker attack it", "Next round");
+    await game.press("Let the checker attack it");
+    await game.bounce(1);
     await game.win(2, 5);
     await game.press(...finale);
     await game.see("You have invented Paxos.");

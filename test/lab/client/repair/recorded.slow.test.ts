@@ -10,11 +10,10 @@ test("the recorded verdicts are those that the checker gives", async () => {
     const lines: string[] = [];
     for (const [index, repair] of repairs.entries()) {
       const earlier = correctTables(repairs.slice(0, index));
-      const attack = level === 0 ? answerTo({ level, task: "attack", tables: earlier }) : undefined;
       const cards = [];
       for (const table of repair.cards.map(({ line }) => tableFor(repair, line)))
-        cards.push({ table, verdict: answerTo({ level, task: "judge", tables: [...earlier, table] }) });
-      lines.push(JSON.stringify({ attack, cards }));
+        cards.push({ table, verdict: answerTo({ level, tables: [...earlier, table] }) });
+      lines.push(JSON.stringify({ cards }));
     }
     recorded.push(`"${level}": [\n${lines.join(",\n")}\n]`);
   }

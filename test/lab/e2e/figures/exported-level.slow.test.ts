@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, onTestFinished, test } from "vitest";
 import { displayOf } from "../../../../src/figures/index.ts";
-import { beatTheChecker } from "../../../../src/course/repair/vote/cells.ts";
+import { beatTheChecker } from "../../../../src/course/repair/cells.ts";
 import { renderHtml } from "../../../../src/kernel/ipynb/html/render.ts";
 import { folderOfTest } from "../../../support/folders.ts";
 import { needs } from "../../../support/needs.ts";
@@ -31,7 +31,7 @@ test(
     await game.getByRole("textbox").fill("voters.length > 2");
     await game.getByRole("textbox").press("Enter");
 
-    await game.getByRole("button", { name: "Step forward" }).waitFor();
+    await game.getByText("I’ve crashed Andheri.").waitFor();
     expect(await game.locator(".board").textContent()).toContain("voters.length > 2");
   },
 );

@@ -11,7 +11,7 @@ import { gameLevels } from "../../../../src/course/levels/catalogue.ts";
 import { solutions } from "../../../course/levels/solutions.ts";
 import { inTurn } from "../../../support/turns.ts";
 import { playOn, playRounds } from "../board.ts";
-import { finale, firstAttack, RepairOnPage, rightCards } from "../opening.ts";
+import { boxes, finale, firstAttack, RepairOnPage, rightCards } from "../opening.ts";
 import { typed } from "../../../support/typed.ts";
 import { describeLab } from "./suite.ts";
 import type { LabVisit } from "./lab-page.ts";
@@ -45,12 +45,13 @@ function accessibilityTests(visit: LabVisit): void {
     const game = new RepairOnPage(page);
     const steps = [
       async () => game.press(...firstAttack),
-      async () => game.press("Repair it", "All three.", "Step forward", "Step forward", "Step forward"),
+      async () => game.press("Repair it", "All three.", ...boxes("K2")),
       async () => game.press("Try another rule"),
       async () => game.submit("1").then(async () => game.see("has to give")),
-      async () => game.press("Choose a ready-made rule", rightCards[0]!, "Next round"),
+      async () => game.press("Choose a ready-made rule", rightCards[0]!).then(async () => game.bounce(1)),
       async () => game.win(2, 5).then(async () => game.see("The checker gives up.")),
-      ...finale.map((name) => async () => game.press(name)),
+      ...[...finale, "two votes"].map((name) => async () => game.press(name)),
+      async () => game.press(...boxes("B1? B1 K2? K2")).then(async () => game.see("You broke Paxos.")),
     ];
     for (const step of steps) {
       await step();
@@ -114,7 +115,7 @@ function accessibilityTests(visit: LabVisit): void {
     const { page } = opened;
     await page.locator("[data-drawn=true]").waitFor();
     await opened.skipAll();
-    await opened.useTool("Run all");
+    await opened.click("Run all");
     await page.locator('.pill.kernel[data-status="busy"]').waitFor();
     await page.locator('.pill.kernel[data-status="idle"]').waitFor();
     expect(await seriousViolations(page)).toEqual([]);

@@ -1,6 +1,6 @@
 import type { Browser, Locator } from "playwright-core";
 import sharp from "sharp";
-import { firstAttack, RepairOnPage } from "../opening.ts";
+import { boxes, firstAttack, RepairOnPage, rightCards } from "../opening.ts";
 
 /** The film advances the stage's animations by this much for each frame, and plays them at two thirds of their speed. */
 const frameMs = 40;
@@ -44,8 +44,7 @@ export async function takeGamePicture(browser: Browser, lab: string, file: strin
     await hold(1200);
   });
   await hold(1500);
-  await game.press(...firstAttack, "Repair it", "Any two, or Bandra’s alone.");
-  for (let step = 1; step < 5; step++) await game.press("Step forward");
+  await game.press(...firstAttack, "Repair it", rightCards[0]!, ...boxes("B1 K1 A2 K2"));
   await hold(4000);
   await page.close();
 

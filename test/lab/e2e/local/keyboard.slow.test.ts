@@ -60,13 +60,13 @@ describeLab("keyboard shortcuts in a lesson", (visit) => {
     const focused = async (name: string) =>
       lesson.page.getByRole("button", { name, exact: true }).and(lesson.page.locator(":focus")).waitFor();
     await lesson.showTools();
-    await lesson.page.getByRole("button", { name: "Run all" }).focus();
-    await lesson.press("ArrowRight", "ArrowRight");
+    await lesson.page.getByRole("button", { name: "Interrupt", exact: true }).focus();
+    await lesson.press("ArrowRight");
     await focused("Restart kernel");
     await lesson.press("End");
     await focused("Keyboard shortcuts");
     await lesson.press("ArrowRight");
-    await focused("Run all");
+    await focused("Interrupt");
     await lesson.press("ArrowLeft", "Tab");
     expect(await lesson.page.locator('[role="toolbar"] :focus').count()).toBe(0);
     await lesson.press("Shift+Tab");

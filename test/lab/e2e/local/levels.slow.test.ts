@@ -75,7 +75,7 @@ describeLab("the game levels", (visit) => {
 
     await page.goto(visit.lab.url);
     await board.locator(".stage").waitFor();
-    await page.getByRole("link", { name: "1 · First come" }).click();
+    await page.evaluate(() => (location.hash = "#level-1"));
     for (const [number, moves] of Object.entries(solutions)) {
       if (number !== "1") await tap(/^Next level$/);
       await page

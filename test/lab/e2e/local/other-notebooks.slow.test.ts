@@ -92,7 +92,7 @@ describeLab("notebooks that were written in JupyterLab", (visit) => {
     ]);
     await lesson.run("dependent");
     expect(await lesson.output("dependent").textContent()).toBe("4");
-    await lesson.useTool("Run all");
+    await lesson.click("Run all");
     await lesson.output("last").getByText("the end").waitFor();
     expect(await lesson.cell("dependent").textContent()).not.toContain("has an error");
   });

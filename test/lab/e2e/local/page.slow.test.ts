@@ -75,7 +75,7 @@ describeLab("the lab in a browser", (visit) => {
     const lesson = await visit.openLesson("00-first-steps");
     await lesson.type("forever", "'not for ever'");
     await lesson.type("after", "throw new Error('the rain came')");
-    await lesson.useTool("Run all");
+    await lesson.click("Run all");
     await lesson.output("after").getByText("the rain came").first().waitFor();
     await lesson.kernelIs("idle");
     expect(await lesson.cell("fail").getAttribute("data-run")).toBe("never");

@@ -120,7 +120,7 @@ describeLab("a lesson before anything has run", (visit) => {
   });
 
   test("“Run all” reveals no answers, and the learner's own text stays visible", async () => {
-    await lesson.useTool("Run all");
+    await lesson.click("Run all");
     await lesson.cell("drops").and(lesson.page.locator('[data-run="finished"]')).waitFor();
     expect(await lesson.output("drops").count()).toBe(0);
     await lesson.cell("drops").press("t");

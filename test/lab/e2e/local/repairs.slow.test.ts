@@ -10,7 +10,7 @@ import { folderOfTest } from "../../../support/folders.ts";
 import { inTurn } from "../../../support/turns.ts";
 import { playOn } from "../board.ts";
 import { launchBrowser } from "../../../support/browser.ts";
-import { finale, fourthAttack, RepairOnPage, rightCards, thirdAttack, wholeGame } from "../opening.ts";
+import { boxes, finale, firstAttack, RepairOnPage, rightCards, wholeGame } from "../opening.ts";
 import { describeInBrowser } from "./suite.ts";
 import { isHardToTap, targetsOn } from "./targets.ts";
 
@@ -37,13 +37,30 @@ async function visit(options: BrowserContextOptions = {}, levels?: object) {
   return { page, stored, open, game: new RepairOnPage(page) };
 }
 
+/** The results of somebody who has won this many rounds. */
+function afterRounds(count: number) {
+  const repairs = correctTables(rounds.slice(0, count)).map((table) => ({
+    line: "mine",
+    table,
+    states: 1234,
+  }));
+  return { 0: { moves: [], best: count === 5 ? 5 : null, repairs } };
+}
+
 describeInBrowser("Beat the checker", {}, () => {
-  test.each([
-    ["laptop", { viewport: { width: 1366, height: 768 }, hasTouch: true }],
-    ["phone", { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }],
-  ])(
-    "is won on a %s by taps alone, without scrolling or any worker, and leads to why the rules work",
-    async (_, device) => {
+  const laptop = { viewport: { width: 1366, height: 768 }, hasTouch: true };
+  const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+  test.each(
+    inTurn(
+      (["light", "dark"] as const).flatMap((colorScheme) => [
+        ["laptop", colorScheme, { ...laptop, colorScheme }] as const,
+        ["phone", colorScheme, { ...phone, colorScheme }] as const,
+      ]),
+      { kindOf: ([name]) => name },
+    ),
+  )(
+    "is won on a %s in the %s theme by taps alone, without scrolling or any worker, and leads to why the rules work",
+    async (_, __, device) => {
       const { page, stored } = await visit(device);
       const workers: string[] = [];
       page.on("worker", (worker) => workers.push(worker.url()));
@@ -57,9 +74,14 @@ describeInBrowser("Beat the checker", {}, () => {
           .toEqual([]);
         await button.tap();
       });
-      await game.press(...wholeGame);
-      await game.see("You have invented Paxos.");
+      const levels = page.getByRole("navigation", { name: "Levels" });
+      await game.press(...wholeGame.slice(0, -3));
+      expect(await levels.count()).toBe(0);
+      await game.press("Try every order");
+      await levels.waitFor();
       await game.see("88,905 situations");
+      await game.press(...finale);
+      await game.see("You have invented Paxos.");
       expect([workers, await page.evaluate(() => document.documentElement.scrollWidth)]).toEqual([
         [],
         device.viewport.width,
@@ -74,24 +96,84 @@ describeInBrowser("Beat the checker", {}, () => {
     },
   );
 
-  test("shows the guilty line, and says when round 4's attack has failed or its rule is negated", async () => {
-    const { game } = await visit();
-    await game.win(1, 3);
-    await game.press(...fourthAttack.slice(0, 2), ...thirdAttack.slice(0, 2), ...fourthAttack.slice(2, 4));
-    await game.see("both now back one plan");
-    expect(await game.board.locator(".guilty").count()).toBe(0);
-    await game.press("Undo", "Undo", "Undo", "Undo", ...fourthAttack.slice(2), "Repair it");
-    expect(await game.board.locator(".guilty code").textContent()).toBe("mayVote: true");
-    await game.board
-      .getByRole("cell", { name: "a rule is broken: after answering #2" })
-      .waitFor({ state: "attached" });
+  test("stops round 4 at the first lost position, and says when its rule is negated", async () => {
+    const { page, game, stored } = await visit({}, afterRounds(3));
+    await game.press(...boxes("B1 K1"));
+    await game.see("Dead end.");
+    expect(await game.board.locator(".item").count()).toBe(0);
+    await game.press("Undo");
+    await expect.poll(stored).toMatchObject({ 0: { moves: [{ length: 4 }, { length: 2 }] } });
+    await page.reload();
+    await game.press("Hint");
+    await game.see("tap to deliver");
+    await game.press(...boxes("K2? A2? K1 K2 A2"), "Try that", ...boxes("K1? K1 B1"), "Number the attempts");
+    await game.board.getByRole("cell", { name: "(after answering #2)" }).waitFor({ state: "attached" });
+    expect(await game.board.getByRole("cell", { name: "closed" }).count()).toBe(0);
     await game.submit("attempt < answered");
     await game.see("Your line says when to refuse.");
   });
 
+  test("lets the flood, the fund and the checker react to the position", async () => {
+    const { game } = await visit({}, afterRounds(1));
+    const scene = async () => [
+      /high|low/.exec((await game.board.getAttribute("class"))!)?.[0],
+      await game.board.locator(".fund").textContent(),
+      await game.board.locator(".checker svg").getAttribute("aria-label"),
+      await game.board.locator(".sandbags li").count(),
+    ];
+    await game.press(...boxes("B1"));
+    expect(await scene()).toEqual([undefined, "Flood fund ₹500 crore", "The checker, searching", 1]);
+    await game.press(...boxes("K2"));
+    expect(await scene()).toEqual(["high", "Flood fund, frozen ₹500 crore", "The checker, laughing", 1]);
+    await game.press("Repair it", rightCards[1]!, ...boxes("B2"));
+    expect(await scene()).toEqual(["low", "Flood fund ₹200 crore", "The checker, sulking", 2]);
+  });
+
+  test.each([
+    ["laptop", laptop],
+    ["phone", phone],
+  ])("on a %s, a double click on any button does what one click does", async (_, device) => {
+    const { game: single } = await visit(device, afterRounds(2));
+    const { page } = await visit(device, afterRounds(2));
+    const double = new RepairOnPage(page, undefined, async (button) =>
+      (await button.evaluate((one) => one.matches(".item")))
+        ? button.click()
+        : button.dblclick({ delay: 40 }),
+    );
+    const said = async ({ board }: RepairOnPage) =>
+      board.locator(".stake, .caption, .ring").allTextContents();
+    for (const name of wholeGame.slice(wholeGame.indexOf(rightCards[1]!) + 3)) {
+      await Promise.all([single.press(name), double.press(name)]);
+      if (name !== "Try every order") await expect.poll(async () => said(double)).toEqual(await said(single));
+    }
+  });
+
+  test("ends with a challenge, whose link opens it for a stranger and leaves their game alone", async () => {
+    const { page, game } = await visit(
+      { permissions: ["clipboard-read", "clipboard-write"] },
+      afterRounds(5),
+    );
+    await page.getByRole("link", { name: /^0 · / }).click();
+    const win = boxes("B1? K1? K2? A2? B1 K1 K2 A2");
+    await game.press("More than half.", "promise", win[0]!, "Undo", ...win, "Copy");
+    await game.see("Copied.");
+    const message = await page.evaluate(async () => navigator.clipboard.readText());
+    expect(message).toBe(
+      `I broke Paxos in 9 moves. Can you? ${new URL("/#without-promise-in-9", page.url()).href}`,
+    );
+
+    const stranger = await visit(phone);
+    await stranger.open("/#without-promise-in-9");
+    await stranger.game.see("Break Paxos in 9 moves.");
+    await stranger.game.press(...win);
+    await stranger.game.see("You took 8 moves.");
+    await stranger.game.press("Invent Paxos yourself");
+    await stranger.game.see("round 1 of 5");
+  });
+
   test("asks the sixth question of whoever has won five rounds, and judges a typed answer in the chamber", async () => {
-    const repairs = correctTables(rounds).map((table) => ({ line: "mine", table, states: 1234 }));
-    const { page, game, stored } = await visit({}, { 0: { moves: [], best: 5, repairs } });
+    const { repairs } = afterRounds(5)[0];
+    const { page, game, stored } = await visit({}, afterRounds(5));
     await page.getByRole("link", { name: /^0 · .*✓ won/ }).click();
     await game.see("1,234 situations");
     await game.press("All but one.");
@@ -107,7 +189,7 @@ describeInBrowser("Beat the checker", {}, () => {
 
   test("keeps a typed rule that a card in another tab has replaced", async () => {
     const { page, game, stored } = await visit();
-    await game.skipAttack(1);
+    await game.attack(1);
     const other = await (
       await launchBrowser()
     ).newPage({ storageState: await page.context().storageState() });
@@ -117,46 +199,29 @@ describeInBrowser("Beat the checker", {}, () => {
     await stale.see("round 1 of 5");
     await game.submit("voters.length > 1");
     await expect.poll(stored).toMatchObject({ 0: { repairs: [{ line: "voters.length > 1" }] } });
-    await stale.button(/Show me|Repair it/).waitFor();
-    if (await stale.button("Show me").isVisible()) await stale.press("Show me");
+    await stale.button(/Hint|Repair it/).waitFor();
+    if (await stale.button("Hint").isVisible()) await stale.press(...firstAttack);
     await stale.press("Repair it", rightCards[0]!);
     await expect.poll(stored).toMatchObject({ 0: { replaced: [{ line: "voters.length > 1" }] } });
     await page.reload();
     await game.see("Your earlier rule: voters.length > 1");
   });
 
-  test("stops a counterexample where the rule makes the difference, and marks the defeated card", async () => {
+  test("lets the player finish the attack on a wrong card, and only then gives its verdict", async () => {
     const { game } = await visit();
-    await game.skipAttack(1);
-    await game.press("Any two, or Bandra’s alone.");
-    await game.see("Colaba has the vote of Bandra, and that is enough.");
-    await game.board.page().clock.install();
-    await game.board.page().clock.runFor(10_000);
-    expect(await game.board.locator(".bar span").textContent()).toBe("step 2 of 5");
-    await game.button("Play").press("ArrowLeft");
-    expect(await game.board.getByRole("slider").inputValue()).toBe("1");
-    await game.board.getByRole("slider").press("ArrowRight");
-    await game.see("Colaba has the vote of Bandra, and that is enough.");
-    await game.press("Play", "Step forward", "Step forward");
+    await game.attack(1);
+    await game.press("Any two, or Bandra’s alone.", ...boxes("K2"));
+    expect(await game.board.locator(".stake").textContent()).toBe("Get both plans signed. ");
+    await game.press(...boxes("A2"));
+    await game.see("Your rule broke.");
     await game.see("Bandra and the other two have nobody in common");
     await game.press("Try another rule");
     expect(await game.board.locator(".defeated").textContent()).toContain("alone. ✕ unsafe");
   });
 
-  test("says when an attack can no longer succeed, and resumes it after a reload", async () => {
-    const { page, game, stored } = await visit();
-    await game.press(/drains .* to Bandra/, /drains .* to Kurla/, /drains .* to Andheri/);
-    await game.see("Nobody is left to vote for the other plan.");
-    await game.press("Undo");
-    await expect.poll(stored).toMatchObject({ 0: { moves: [{ length: 4 }] } });
-    await page.reload();
-    await game.press(/pumps .* to Andheri/);
-    await game.see("Two contracts");
-  });
-
   test("answers each mistake in a typed line with a sentence, and keeps the line", async () => {
     const { game } = await visit();
-    await game.skipAttack(1);
+    await game.attack(1);
     for (const [line, sentence] of [
       ["voters.length >=", "That is not a complete line of JavaScript."],
       ["voters.lenght > 1", "voters has no property “lenght”."],
@@ -175,17 +240,19 @@ describeInBrowser("Beat the checker", {}, () => {
     }
     await expect.poll(() => game.board.page().workers()).toEqual([]);
     await game.submit("if (voters.includes(“Kurla”)) return true; return false;");
-    await game.see("Kurla crashes.");
+    await game.see("I’ve crashed Kurla.");
+    await game.press(...boxes("A2"));
+    await game.see("Dadar has the votes of Bandra and Andheri, and that is not enough.");
   });
 
   test("passes a correct line that is not ours, searches on from it, and can be stopped", async () => {
-    const { page, game } = await visit();
-    await game.win(1, 3);
-    await game.skipAttack(4);
+    const { page, game } = await visit({}, afterRounds(3));
+    await game.attack(4);
     await game.submit("attempt >= answered || vote?.plan === plan");
     await game.press("Stop");
     await expect.poll(() => page.workers()).toEqual([]);
     await game.submit("attempt === answered");
+    await game.press(...boxes("K2? A2? B1 K1 K2 A2"));
     await game.see("That is not the usual rule, but it works.");
     await game.press("Next round");
     await game.win(5, 5);
@@ -237,6 +304,11 @@ describeInBrowser("a level of Raft", {}, () => {
     await playOn(level.board, solutions[number]!);
     expect(await level.board.locator(".diff del").count()).toBe(0);
     await level.press("Repair it", wrongCard);
+    await level.see(turningPoint);
+    await page.clock.install();
+    await page.clock.runFor(10_000);
+    await level.button("Play").press("ArrowLeft");
+    await level.board.getByRole("slider").press("ArrowRight");
     await level.see(turningPoint);
     await level.press("Try another rule");
     await level.submit(line);

@@ -1,13 +1,15 @@
 /** "Beat the checker" in a notebook: the game itself, and its judge for rules that are written in cells. */
-import { formatList } from "../../../text/index.ts";
-import { captionOf, runOf } from "../../../tools/board/index.ts";
-import { stillLevel } from "../../levels/still.ts";
-import { withDisplay } from "../../../figures/index.ts";
-import { openingLevel, openingTitle, unlessNegated, type Attack } from "../repair.ts";
-import { tableOf, tabulate, type Table } from "../rule.ts";
-import { judgeVote } from "./judge.ts";
-import type { VoteRules } from "./protocol.ts";
-import { coverageOf, positionAfter, rounds } from "./rounds.ts";
+import { formatList } from "../../text/index.ts";
+import { captionOf, runOf } from "../../tools/board/index.ts";
+import { stillLevel } from "../levels/still.ts";
+import { withDisplay } from "../../figures/index.ts";
+import type { Model, ProtocolTypes } from "../../protocols/core/index.ts";
+import { attackOn } from "./play/script.ts";
+import { openingLevel, openingTitle, unlessNegated, type Attack } from "./repair.ts";
+import { tableOf, tabulate, type Table } from "./rule.ts";
+import { judgeVote } from "./vote/judge.ts";
+import type { VoteRules } from "./vote/protocol.ts";
+import { coverageOf, rounds } from "./vote/rounds.ts";
 
 /**
  * The game in which the learner repairs a vote, rule by rule, until it is Paxos. The lab and the static site show it with the
@@ -17,9 +19,9 @@ import { coverageOf, positionAfter, rounds } from "./rounds.ts";
  * show(beatTheChecker());
  */
 export function beatTheChecker(): { readonly title: string } {
-  const { goal, briefing, opening } = rounds[0]!.attack;
-  const model = positionAfter([], opening!);
-  return stillLevel(openingLevel, openingTitle, `${openingTitle}. ${goal}`, { briefing, model, ballots: [] });
+  const { goal, says, model } = attackOn([]);
+  const puzzle = { briefing: says, model: model as unknown as Model<ProtocolTypes>, ballots: [] };
+  return stillLevel(openingLevel, openingTitle, `${openingTitle}. ${goal}`, puzzle);
 }
 
 /**

@@ -1,0 +1,7 @@
+export { canEnd, momentIn, solutionOf, undone, type Beat, type Moment, type Mood } from "./beat.ts";
+export { beatFor, challenges, dareIn, fragmentFor, type Challenge, type Dare } from "./challenge.ts";
+export { defeatOf } from "./defeat.ts";
+export { factsOf, type Position, type Tap } from "./position.ts";
+export { movesToSave, resumed } from "./saved.ts";
+export { attackOn, beatsBefore, briefingOn, sandbags, testOf, type Briefing } from "./script.ts";
+export { colabasView, finalSheet, plans, sheetInPlay, underOwnRules } from "./sheet.ts";

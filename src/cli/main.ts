@@ -12,13 +12,14 @@ import { addRunCommand } from "../jupyter/commands/run.ts";
 import { addKernelCommand } from "../kernel/commands/kernel.ts";
 import { addLabCommand, addSingleUserCommand } from "../lab/commands/lab.ts";
 import { addWorkCommand } from "../lab/commands/work-file.ts";
-import { describeFileError, report } from "../platform/command/index.ts";
+import { report } from "../platform/command/index.ts";
 import { version } from "../platform/runtime/index.ts";
 import { addSiteCommand } from "../site/commands/site.ts";
 import { addHistoryCommand } from "../tools/commands/history.ts";
 import { addNewCommand } from "../tools/commands/new.ts";
 import { addVerifyCommand } from "../tools/commands/verify.ts";
 import { addWorkshopCommand } from "../workshop/commands/workshop.ts";
+import { describeFileError } from "../platform/files/index.ts";
 
 /**
  * Runs the command line. Reports errors on standard error and sets the process's exit code.

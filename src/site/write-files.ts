@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import * as v from "valibot";
-import { readText } from "../platform/files/index.ts";
+import { readText, AccessError } from "../platform/files/index.ts";
 import { SiteError } from "./address.ts";
 
 export type FileContent = string | Buffer;
@@ -51,7 +51,8 @@ const fileList = v.array(
 async function listedIn(list: string): Promise<readonly string[]> {
   try {
     return v.parse(fileList, JSON.parse(await readText(list)));
-  } catch {
+  } catch (error) {
+    if (error instanceof AccessError) throw new SiteError(error.message);
     process.stderr.write(
       `paxoslab: ${list} is damaged, so it will be regenerated. Files left over from the previous build will not be removed.\n`,
     );

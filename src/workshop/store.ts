@@ -1,7 +1,7 @@
 import { chmodSync, closeSync, existsSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
-import { requireCount, requireSize } from "../platform/files/index.ts";
+import { requireCount, requireSize, inUseReason } from "../platform/files/index.ts";
 import type { InstructorCommand, SequencedAction } from "../lab/host/room.ts";
 import type { RoomEvent } from "./room/state.ts";
 
@@ -22,6 +22,9 @@ const eventLimit = { kind: "the events of a room", bytes: 2 ** 30, count: 1_000_
 
 /** The fraction of those limits that reports may use. The rest is reserved for joins and the instructor's actions. */
 const shareOfReports = 0.9;
+
+/** SQLite's result code for a database that another connection has locked. */
+const sqliteBusy = 5;
 
 /**
  * The room's SQLite database. The event log is append-only and determines the state, so a room survives being killed.
@@ -47,6 +50,8 @@ export class RoomStore {
     } catch (cause) {
       this.#database.close();
       if (cause instanceof RangeError) throw cause;
+      if ((cause as { readonly errcode?: number }).errcode === sqliteBusy)
+        throw new RangeError(`${file} cannot be opened: ${inUseReason}.`, { cause });
       const advice = "Restore it from a backup, or start a new room in another folder with --data";
       throw new RangeError(`${file} cannot be opened: ${(cause as Error).message}. ${advice}.`, { cause });
     }

@@ -2,7 +2,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { describeFileError } from "../../src/platform/command/errors.ts";
+import { describeFileError } from "../../src/platform/files/index.ts";
 
 const errorMessageOf = (attempt: Promise<unknown>): Promise<string> =>
   attempt.then(() => "none", describeFileError);

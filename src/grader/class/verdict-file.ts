@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { open, type FileHandle } from "node:fs/promises";
 import { catalogue } from "../../judge/core/index.ts";
-import { fileLimits, readBytes, SerialQueue } from "../../platform/files/index.ts";
+import { fileLimits, readBytes, SerialQueue, retryWhileLocked } from "../../platform/files/index.ts";
 import { version } from "../../platform/runtime/index.ts";
 import type { Graded, Submission } from "../graders.ts";
 import type { Isolation } from "../isolation.ts";
@@ -42,7 +42,7 @@ export class VerdictFile {
     const borrowed: (readonly Line[])[] = [];
     for (const other of others) if (other !== path) borrowed.push(linesOf(await textAt(other)));
     const text = await textAt(path);
-    const file = await open(path, "a");
+    const file = await retryWhileLocked(() => open(path, "a"));
     // Ends an incomplete line that an interrupted run may have left.
     try {
       if (text !== "" && !text.endsWith("\n")) await file.appendFile("\n");

@@ -5,6 +5,7 @@ import { createGunzip } from "node:zlib";
 import { extract, type Header } from "tar-stream";
 import { fromBufferPromise, openPromise, type Entry as ZipEntry, type ZipFile } from "yauzl";
 import { firstBytes, IntakeProblem, isSkipped, type Entry } from "./entry.ts";
+import { isSystemError } from "../../platform/files/index.ts";
 
 /** The limit on an archive's entries, which may be those of a whole class. Skipped ones count too. */
 const maxListedEntries = 200_000;
@@ -132,7 +133,7 @@ async function orIntakeProblem<T>(format: "tar" | "zip", work: () => Promise<T>)
   try {
     return await work();
   } catch (error) {
-    if (error instanceof IntakeProblem || !(error instanceof Error)) throw error;
+    if (error instanceof IntakeProblem || isSystemError(error) || !(error instanceof Error)) throw error;
     const message = `The ${format} file is damaged, or not a ${format} file: ${error.message}.`;
     throw new IntakeProblem(message, { cause: error });
   }

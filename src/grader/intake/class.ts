@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { notFoundMessage } from "../../platform/files/index.ts";
+import { notFoundMessage, describeFileError } from "../../platform/files/index.ts";
 import type { Part } from "./contents.ts";
 import { withCopies } from "./downloads.ts";
 import { isSkipped } from "./entry.ts";
@@ -249,7 +249,9 @@ async function orNoSuchPath<T>(path: string, ask: () => Promise<T>): Promise<T> 
     const { code } = error as NodeJS.ErrnoException;
     if (code === undefined) throw error;
     throw new NoSuchPath(
-      code === "ENOENT" ? notFoundMessage("File or folder", path) : `${path} cannot be read (${code}).`,
+      code === "ENOENT"
+        ? notFoundMessage("File or folder", path)
+        : `${path} cannot be read: ${describeFileError(error)}.`,
       {
         cause: error,
       },

@@ -6,6 +6,7 @@ import { IntakeProblem, isSkipped, maxEntries, tooMany, archiveFormat, type Entr
 import { isArchive, isTar, isWorkFile, isZip } from "./naming.ts";
 import { holdsWork, solutionsInWorkFile } from "./work-file.ts";
 import type { SubmissionTime } from "../class/schema.ts";
+import { retryWhileLocked } from "../../platform/files/index.ts";
 
 /** A submission: a folder, an archive or a file. */
 export interface Part {
@@ -221,7 +222,9 @@ function kindOf(entry: Dirent): Entry["kind"] {
 /** Reads only regular files: a pipe could block forever, and a link could lead out of the submission. */
 async function readFirst(path: string, maxBytes: number): Promise<Uint8Array> {
   const { O_RDONLY, O_NOFOLLOW, O_NONBLOCK } = constants;
-  await using file = await open(path, O_RDONLY | (O_NOFOLLOW ?? 0) | (O_NONBLOCK ?? 0));
+  await using file = await retryWhileLocked(() =>
+    open(path, O_RDONLY | (O_NOFOLLOW ?? 0) | (O_NONBLOCK ?? 0)),
+  );
   const info = await file.stat();
   if (!info.isFile()) throw new IntakeProblem(`${basename(path)} is not a regular file.`);
   const length = Math.min(info.size, maxBytes) + 1;

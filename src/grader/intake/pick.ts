@@ -1,6 +1,6 @@
 import { dirname } from "node:path/posix";
 import { loadExercise } from "../../judge/core/index.ts";
-import { IntakeProblem, type Entry, textOf, type Text } from "./entry.ts";
+import { IntakeProblem, type Entry, textOf, type Text, asUnreadable } from "./entry.ts";
 import { isHandInOf } from "./hand-in.ts";
 import { isNotebook, isSource, solutionNameOf, ownerOf } from "./naming.ts";
 import { declaresExports } from "../../judge/submission/source-text.ts";
@@ -184,7 +184,7 @@ export async function pickByContent(
   if (programs.length === 1 && slugs.length === 1) return withGuessNote(slug, only, await textOf(only));
   const { port } = await loadExercise(slug);
   for (const entry of programs) {
-    const found = await textOf(entry).catch(() => null);
+    const found = await textOf(entry).catch(asUnreadable);
     if (found !== null && declaresExports(port, found.text)) return withGuessNote(slug, entry, found);
   }
   return null;

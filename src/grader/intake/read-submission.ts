@@ -10,6 +10,7 @@ import {
   describeByExtension,
   type Entry,
   type Text,
+  asUnreadable,
 } from "./entry.ts";
 import type { SubmissionTime } from "../class/schema.ts";
 import { isNotebook, isWebPage, solutionNameOf } from "./naming.ts";
@@ -20,6 +21,7 @@ import { takeInventory, unusedFiles, type InventoryFile, type UnusedFile } from 
 import { submissionTimes } from "./nbgrader.ts";
 import { plainText } from "./web-page.ts";
 import { isInWorkFile } from "./work-file.ts";
+import { describeFileError } from "../../platform/files/index.ts";
 
 /** What a student submitted for one exercise. */
 export type HandedIn = { readonly exercise: string } & (
@@ -165,7 +167,7 @@ async function readPart(part: Part, slugs: readonly string[]): Promise<ReadPart>
     if (error instanceof IntakeProblem) return everywhere(error.message);
     const { code } = error as NodeJS.ErrnoException;
     if (code === undefined) throw error;
-    return everywhere(`${name} cannot be read (${code}).`);
+    return everywhere(`${name} cannot be read: ${describeFileError(error)}.`);
   }
 }
 
@@ -219,7 +221,7 @@ function handedInAs(exercise: string, { text, ...found }: Text): HandedIn {
 async function inWebPages(slug: string, entries: readonly Entry[]): Promise<Text | null> {
   const { port } = await loadExercise(slug);
   for (const entry of entries.filter(({ path, kind }) => kind === "file" && isWebPage(path))) {
-    const page = await textOf(entry).catch(() => null);
+    const page = await textOf(entry).catch(asUnreadable);
     if (page === null) continue;
     const text = plainText(page.text);
     if (declaresExports(port, text))

@@ -1,6 +1,6 @@
 import type { ChildProcess } from "node:child_process";
 import { catalogued, type PackedExercise, type SavedFailures } from "../core/index.ts";
-import { notFoundMessage, fileLimits, LimitError, readText } from "../../platform/files/index.ts";
+import { notFoundMessage, fileLimits, readText } from "../../platform/files/index.ts";
 import { listenToGuard, ranOutOfMemory } from "../../tools/step-guard/index.ts";
 import { failureFile } from "./failure-files.ts";
 import { withFinale, withSearchAdvice } from "./finale.ts";
@@ -64,13 +64,11 @@ export async function checkFile(
   const text =
     extracted ?? (await readText(file, fileLimits.source).catch((error: NodeJS.ErrnoException) => error));
   if (typeof text !== "string") checker?.child.kill("SIGKILL");
-  if (text instanceof LimitError)
-    return { slug, file, printed: "", kind: "not judged", sentence: text.message };
   if (typeof text !== "string") {
     const sentence =
       text.code === "ENOENT"
         ? `${notFoundMessage("File", file)} (run "npx paxoslab learn ${slug}" to create it)`
-        : `${file} cannot be read (${text.code ?? text.message}).`;
+        : text.message;
     return { slug, file, printed: "", kind: "not judged", sentence };
   }
   const { packed, ownWork, isProject } = catalogued(slug);

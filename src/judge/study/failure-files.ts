@@ -1,5 +1,4 @@
 /** Keeps a solution's failures in the folder `failures` of the work folder. */
-import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { playbackHtml } from "../../figures/index.ts";
@@ -16,9 +15,11 @@ import {
   isSamePath,
   makeFolder,
   setAside,
-  readText,
   textDigest,
   writeAtomically,
+  readStored,
+  describeFileError,
+  retryWhileLocked,
 } from "../../platform/files/index.ts";
 import { escapeXml } from "../../text/index.ts";
 import { defaultWorkFolder, exercisesHere, shownPath, solutionFile } from "./folders.ts";
@@ -35,7 +36,7 @@ function basePath(slug: string, solution: string, work: string): string {
 }
 
 async function write(path: string, text: string | null): Promise<void> {
-  if (text === null) return rm(path, { force: true });
+  if (text === null) return retryWhileLocked(() => rm(path, { force: true }));
   makeFolder(dirname(path));
   await writeAtomically(path, text);
 }
@@ -44,7 +45,7 @@ export function failureFile(slug: string, solution: string, work: string): Failu
   const path = `${basePath(slug, solution, work)}.json`;
   return {
     name: shownPath(path),
-    read: async () => (existsSync(path) ? readText(path) : null),
+    read: async () => readStored(path),
     write: async (text) => write(path, text),
     setAside: async () => shownPath(await setAside(path)),
   };
@@ -67,7 +68,7 @@ export async function withRunPage(checked: Checked): Promise<Checked> {
   const remark = await write(path, page).then(
     () => `To ${content.purpose}, open ${shownPath(path)} in a browser.`,
     (error: Error) =>
-      `The page with ${content.title} could not be written to ${shownPath(path)} (${error.message}).`,
+      `The page with ${content.title} could not be written to ${shownPath(path)}: ${describeFileError(error)}.`,
   );
   return withRemarks(checked, [remark]);
 }

@@ -4,7 +4,13 @@ import { readdir } from "node:fs/promises";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { promisify } from "node:util";
 import * as v from "valibot";
-import { readText, SerialQueue, writeAtomically } from "../../platform/files/index.ts";
+import {
+  readText,
+  SerialQueue,
+  writeAtomically,
+  AccessError,
+  readStored,
+} from "../../platform/files/index.ts";
 import { catalogue } from "../core/index.ts";
 import { courseExercises, defaultWorkFolder, exercisesHere } from "./folders.ts";
 import { idOf, isOfCourse, withLocalImports, isUntouched, keepBeside, layOut } from "./stubs.ts";
@@ -92,10 +98,10 @@ async function copyOnce(written: ReadonlyMap<string, string>, exercises: string)
 
 /** The ids of the texts that were copied. Copying one again loses nothing, so a damaged record counts as empty. */
 async function copiedBefore(note: string): Promise<readonly string[]> {
-  if (!existsSync(note)) return [];
   try {
-    return v.parse(v.array(v.string()), JSON.parse(await readText(note)));
-  } catch {
+    return v.parse(v.array(v.string()), JSON.parse((await readStored(note)) ?? "[]"));
+  } catch (error) {
+    if (error instanceof AccessError) throw error;
     warn(`${note} is damaged and will be rewritten, so your earlier solutions may be copied a second time.`);
     return [];
   }

@@ -3,10 +3,13 @@ import { dirname, join } from "node:path";
 import {
   LimitError,
   makeFolder,
-  readText,
   SerialQueue,
   setAside,
   writeAtomically,
+  AccessError,
+  describeFileError,
+  isSystemError,
+  readStored,
 } from "../../platform/files/index.ts";
 import {
   noProgress,
@@ -22,19 +25,31 @@ export function progressFile(): string {
   return join(defaultWorkFolder(), "progress.json");
 }
 
-/** A missing file means no progress. A damaged one is renamed, so that it is not lost. */
-export async function readProgress(file: string = progressFile()): Promise<Progress> {
-  if (!existsSync(file)) return noProgress;
-  const progress = await readText(file).then(parseProgress, (error: unknown) =>
-    error instanceof LimitError ? error : null,
-  );
-  if (progress !== null && !(progress instanceof LimitError)) return progress;
-  const problem = progress === null ? "is not a valid progress file" : `cannot be read (${progress.reason})`;
-  const fate = await setAside(file).then(
-    (aside) => `, and is kept as ${aside}`,
-    () => "",
-  );
-  process.stderr.write(`paxoslab: ${file} ${problem}${fate}. Your progress starts from zero.\n`);
+/**
+ * The progress to show. If the file cannot be read just now, there is none to show, and `onProblem` is told why.
+ */
+export async function readProgress(file: string = progressFile(), onProblem = warn): Promise<Progress> {
+  return loadProgress(file).catch((error: unknown) => {
+    if (!(error instanceof AccessError)) throw error;
+    onProblem(`Your progress is not shown, because ${error.message}`);
+    return noProgress;
+  });
+}
+
+const warn = (sentence: string): void => void process.stderr.write(`paxoslab: ${sentence}\n`);
+
+/** A missing file means no progress. A damaged one is renamed, so that it is not lost. @throws AccessError */
+async function loadProgress(file: string): Promise<Progress> {
+  let problem = "is not a valid progress file";
+  try {
+    const text = await readStored(file);
+    const progress = text === null ? noProgress : parseProgress(text);
+    if (progress !== null) return progress;
+  } catch (error) {
+    if (!(error instanceof LimitError)) throw error;
+    problem = `cannot be read (${error.reason})`;
+  }
+  warn(`${file} ${problem}, and is kept as ${await setAside(file)}. Your progress starts from zero.`);
   return noProgress;
 }
 
@@ -64,19 +79,20 @@ async function note(
   change: (before: ExerciseProgress) => ExerciseProgress,
   file: string,
 ): Promise<Progress> {
-  // Read it again, because the lab may have written to it in the meantime.
-  const { exercises } = await readProgress(file);
-  const next: Progress = {
-    version: 1,
-    exercises: { ...exercises, [slug]: change(exercises[slug] ?? untouched) },
-  };
   try {
+    // Read it again, because the lab may have written to it in the meantime.
+    const { exercises } = await loadProgress(file);
+    const next: Progress = {
+      version: 1,
+      exercises: { ...exercises, [slug]: change(exercises[slug] ?? untouched) },
+    };
     makeFolder(dirname(file));
     await writeAtomically(file, `${JSON.stringify(next, null, 2)}\n`);
+    return next;
   } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    const sentence = `Your progress could not be saved in ${file} (${code ?? message}). Set PAXOSLAB_WORK to a folder that you can write to.`;
+    if (!isSystemError(error)) throw error;
+    const advice = existsSync(file) ? "" : " Set PAXOSLAB_WORK to a folder that you can write to.";
+    const sentence = `Your progress could not be saved in ${file}: ${describeFileError(error)}.${advice}`;
     throw new ProgressError(sentence, { cause: error });
   }
-  return next;
 }

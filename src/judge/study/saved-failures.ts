@@ -8,6 +8,7 @@ import * as v from "valibot";
 import { loadExercise, type Json, type SavedFailures, type Verdict } from "../core/index.ts";
 import { sameData } from "../../protocols/core/index.ts";
 import type { Judged } from "./solution-runner.ts";
+import { LimitError } from "../../platform/files/browser.ts";
 
 /** The file with the saved failures of one solution, on disk or in the browser. */
 export interface FailureFile {
@@ -39,29 +40,23 @@ export async function withSavedFailures<Result extends Judged>(
   check: (saved: SavedFailures) => Promise<Result>,
 ): Promise<Result> {
   const problems: string[] = [];
-  const saved: StoredFailures = await readFailures(slug, file).catch(async (error: Error) => {
-    const fate = await file.setAside().then(
-      (aside) => `It was renamed to ${aside}`,
-      (cause: Error) => `It could not be renamed either (${cause.message})`,
-    );
-    problems.push(
-      `${file.name} cannot be read: ${error.message.replace(/\.$/, "")}. ${fate}, and this check ran without it.`,
-    );
-    return {};
+  const stored = await loadFailures(slug, file, problems).catch((error: Error) => {
+    problems.push(`${error.message} This check ran without the saved failures, and left them unchanged.`);
+    return null;
   });
+  const saved = stored ?? {};
   const stages = (await loadExercise(slug)).stageNames!;
   const byName = [...stages].flatMap(([id, name]) => (saved[id] === undefined ? [] : [[name, saved[id]]]));
   const checked = await check(Object.fromEntries(byName));
   if (checked.kind === "not judged")
     return { ...checked, sentence: [checked.sentence, ...problems].join(" ") };
+  if (stored === null) return withRemarks(checked, problems);
   const { failures, news, isNew } = updated(saved, stages, checked.verdict);
   try {
     if (!sameData(failures, saved)) await file.write(fileText(failures));
     if (isNew) news.push("This failure is saved, and the next check will replay it first.");
   } catch (error) {
-    problems.push(
-      `${file.name} could not be written (${(error as Error).message}), so the saved failures are unchanged.`,
-    );
+    problems.push(`The saved failures are unchanged: ${(error as Error).message}`);
   }
   return withRemarks(checked, [...news, ...problems]);
 }
@@ -72,9 +67,26 @@ export function withRemarks<Result extends Judged>(checked: Result, more: readon
   return { ...checked, verdict: { ...verdict, remarks: [...(verdict.remarks ?? []), ...more] } };
 }
 
-/** @throws Error with the reason, if the file cannot be used. */
-async function readFailures(slug: string, file: FailureFile): Promise<StoredFailures> {
-  const text = await file.read();
+/** Sets a damaged file aside, and adds that to `problems`. @throws Error if the file cannot be read or set aside. */
+async function loadFailures(slug: string, file: FailureFile, problems: string[]): Promise<StoredFailures> {
+  const startAgain = async (reason: string): Promise<StoredFailures> => {
+    const aside = await file.setAside();
+    problems.push(
+      `${file.name} cannot be read: ${reason.replace(/\.$/, "")}. It was renamed to ${aside}, and this check ran without it.`,
+    );
+    return {};
+  };
+  return file.read().then(
+    async (text) => parseFailures(slug, text).catch(async (error: Error) => startAgain(error.message)),
+    async (error: unknown) => {
+      if (error instanceof LimitError) return startAgain(error.reason);
+      throw error;
+    },
+  );
+}
+
+/** @throws Error with the reason, if the text cannot be used. */
+async function parseFailures(slug: string, text: string | null): Promise<StoredFailures> {
   if (text === null) return {};
   const parsed = v.safeParse(header, text);
   if (!parsed.success) throw new Error("it is not a file of saved failures");

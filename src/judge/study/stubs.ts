@@ -11,6 +11,8 @@ import {
   writeAtomically,
   textDigest,
   withUnixLineEnds,
+  AccessError,
+  readStored,
 } from "../../platform/files/index.ts";
 import { catalogued, inFormerNames, loadExercise, type PortNames } from "../core/index.ts";
 import { usesFormerNames } from "../submission/source-text.ts";
@@ -44,10 +46,10 @@ export async function layOut(slug: string, exercises: string): Promise<void> {
   // An exercise of a course may have no visible test.
   const test = join(exercises, slug, `${slug}.test.ts`);
   if (existsSync(test)) await writeAtomically(test, withLocalImports(await readText(test)));
-  if (!(await belongsToModules(resolve(exercises)))) {
-    const manifest = { private: true, type: "module" };
-    await writeAtomically(join(exercises, "package.json"), `${JSON.stringify(manifest)}\n`);
-  }
+  const manifest = join(exercises, "package.json");
+  // The folder may be the learner's own project.
+  if (!existsSync(manifest) && !(await belongsToModules(resolve(exercises))))
+    await writeAtomically(manifest, `${JSON.stringify({ private: true, type: "module" })}\n`);
   await linkPackage(exercises);
   await updateExercise(slug, exercises);
 }
@@ -75,10 +77,12 @@ export async function linkPackage(folder: string, name = "paxoslab"): Promise<vo
  * exercise's former names, the task and the test are rewritten in those, so that the test still runs.
  */
 export async function updateExercise(slug: string, exercises: string): Promise<void> {
-  if (!existsSync(solutionFile(slug, exercises))) return;
+  const solution = await readText(solutionFile(slug, exercises)).catch(() => null);
+  // Without the solution we cannot tell which names it uses. Whoever opens it reports why it cannot be read.
+  if (solution === null) return;
   const names = ["README.md", `${slug}.ts`, `${slug}.test.ts`];
   const found = names.filter((name) => existsSync(join(handedOut(slug), name)));
-  const port = await portIfFormer(slug, solutionFile(slug, exercises));
+  const port = await portIfFormer(slug, solutionFile(slug, exercises), solution);
   const texts = found.map(async (name) => {
     const text = withLocalImports(await readText(join(handedOut(slug), name)));
     if (port === null) return [name, text];
@@ -89,9 +93,8 @@ export async function updateExercise(slug: string, exercises: string): Promise<v
 }
 
 /** The exercise's port if this solution has been edited and uses its former names, and otherwise null. */
-async function portIfFormer(slug: string, file: string): Promise<PortNames | null> {
-  const text = await readText(file).catch(() => null);
-  if (text === null || catalogued(slug).packed !== undefined || (await isUntouched(slug, file))) return null;
+async function portIfFormer(slug: string, file: string, text: string): Promise<PortNames | null> {
+  if (catalogued(slug).packed !== undefined || (await isUntouched(slug, file))) return null;
   const { port } = await loadExercise(slug);
   return usesFormerNames(port, text) ? port : null;
 }
@@ -106,7 +109,7 @@ async function belongsToModules(folder: string): Promise<boolean> {
   try {
     return (JSON.parse(await readText(manifest)) as { readonly type?: string }).type === "module";
   } catch {
-    // A damaged manifest declares no type.
+    // Another manifest in the exercises folder does no harm, whatever this one says.
     return false;
   }
 }
@@ -162,9 +165,11 @@ export type ExerciseFiles = Readonly<Record<string, string>>;
 /** This file in the learner's folder records the digest of each file as it was handed out. */
 const noteName = ".handed-out.json";
 
-/** The digest of the version of this file that was handed out, if its folder has a record of it. */
-export const recordedDigestOf = async (file: string): Promise<string | undefined> =>
-  (await noteIn(dirname(file)))?.[basename(file)];
+/** The digest of the version of this file that was handed out, if its folder has a readable record of it. */
+export const recordedDigestOf = async (file: string): Promise<string | undefined> => {
+  const note = await noteIn(dirname(file));
+  return note instanceof AccessError ? undefined : note?.[basename(file)];
+};
 
 /** How to tell whether the learner has edited a kind of file. */
 export interface Comparison {
@@ -198,13 +203,17 @@ export async function updateUntouched(
   comparison = byText,
 ): Promise<void> {
   const before = await noteIn(folder);
+  if (before instanceof AccessError) {
+    process.stderr.write(`paxoslab: ${before.message} The files beside it are not updated this time.\n`);
+    return;
+  }
   if (before === null)
     process.stderr.write(`paxoslab: ${join(folder, noteName)} is damaged and will be rewritten.\n`);
   const note = { ...before };
   for (const [name, text] of Object.entries(files)) {
     const file = join(folder, name);
     if (!existsSync(file)) continue;
-    // An unreadable file cannot be one that was handed out.
+    // An unreadable file may have been edited, so it keeps its contents and its digest.
     const here = await readText(file).catch(() => null);
     if (here === null) continue;
     const state = comparison.stateOf(here, text, note[name]);
@@ -216,15 +225,14 @@ export async function updateUntouched(
 }
 
 /**
- * Reads the folder's record of digests, or returns null if it is damaged. Without a recorded digest, a file counts as edited
- * unless `released-stubs.json` lists its contents.
+ * Reads the folder's record of digests, or returns null if it is damaged, or the error if it cannot be read. Without a
+ * recorded digest, a file counts as edited unless `released-stubs.json` lists its contents.
  */
-async function noteIn(folder: string): Promise<Partial<Record<string, string>> | null> {
-  if (!existsSync(join(folder, noteName))) return {};
+async function noteIn(folder: string): Promise<Partial<Record<string, string>> | AccessError | null> {
   try {
-    return { ...(JSON.parse(await readText(join(folder, noteName))) as Record<string, string>) };
-  } catch {
-    return null;
+    return { ...(JSON.parse((await readStored(join(folder, noteName))) ?? "{}") as Record<string, string>) };
+  } catch (error) {
+    return error instanceof AccessError ? error : null;
   }
 }
 

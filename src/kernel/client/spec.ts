@@ -10,6 +10,7 @@ import { readJsonText } from "../../platform/files/read.ts";
 import { stableNodePath } from "../../platform/runtime/stable-node.ts";
 import { typesVariable, type TypesMode } from "../service/types-mode.ts";
 import { KernelNotFoundError } from "./errors.ts";
+import { isNotFound } from "../../platform/files/index.ts";
 
 /** A kernelspec: the contents of a `kernel.json`. */
 export interface KernelSpec {
@@ -122,7 +123,7 @@ async function readKernelSpecs(
       const resourceDir = join(kernelsDir, name);
       const path = join(resourceDir, "kernel.json");
       const text = await readJsonText(path).catch((error: unknown) => {
-        if (error instanceof LimitError) onProblem(error.message);
+        if (!isNotFound(error)) onProblem((error as Error).message);
       });
       if (text === undefined) return undefined;
       try {

@@ -5,13 +5,13 @@ import {
   fileLimits,
   readBytes,
   readText,
-  describeReadError,
+  describeFileError,
+  isNotFound,
 } from "../../platform/files/index.ts";
 import { NotebookFileError, NotebookFormatError, parseNotebook, type OnRepair } from "./parse.ts";
 import { serializeNotebook } from "./serialize.ts";
 import type { Translation } from "./lesson.ts";
 import type { Notebook, OtherLanguage } from "./types.ts";
-import { isNotFound } from "../../platform/files/limits.ts";
 
 /** @throws NotebookFileError, NotebookFormatError */
 export async function readNotebook(path: string, onRepair?: OnRepair): Promise<Notebook> {
@@ -38,11 +38,8 @@ function describeUnreadable(error: NodeJS.ErrnoException): string {
       return "is a folder with no notebooks (*.ipynb) directly inside it";
     case "ELOOP":
       return "is a symbolic link that points back to itself";
-    case "EACCES":
-    case "EPERM":
-      return "cannot be read: permission denied";
     default:
-      return `cannot be read: ${describeReadError(error)}`;
+      return `cannot be read: ${describeFileError(error)}`;
   }
 }
 
@@ -64,7 +61,7 @@ export async function writeAtomically(path: string, text: string): Promise<void>
   try {
     await replaceFile(path, text);
   } catch (error) {
-    throw new NotebookFileError(path, `${path} cannot be written: ${(error as Error).message}.`, {
+    throw new NotebookFileError(path, `${path} cannot be written: ${describeFileError(error)}.`, {
       cause: error,
     });
   }
@@ -88,7 +85,7 @@ export async function readTranslation(lesson: string, language: OtherLanguage): 
 export async function readTranslationFile(file: string): Promise<Translation> {
   if (!existsSync(file)) return new Map();
   const text = await readText(file).catch((error: unknown) => {
-    throw new NotebookFileError(file, `${file} cannot be read: ${describeReadError(error)}.`, {
+    throw new NotebookFileError(file, `${file} cannot be read: ${describeFileError(error)}.`, {
       cause: error,
     });
   });

@@ -4,6 +4,7 @@ import { fileStamp } from "./find-file.ts";
 import { isInstalled } from "./packages.ts";
 import type { ProjectConfig } from "./read-config.ts";
 import { lazyRequire } from "../modules/lazy-require.ts";
+import { isLocked } from "../../platform/files/read-sync.ts";
 
 const fileNames = ["tsconfig.json", "jsconfig.json"] as const;
 
@@ -50,7 +51,9 @@ export class ProjectConfigs {
 
   #read(path: string, folder: string): ProjectConfig {
     const config = lazyRequire("project/read-config").readConfig(path, folder);
-    this.#stamps.set(config.path, fileStamp(config.path));
+    // Releasing a lock changes no timestamp, so a locked file gets a stamp that makes `refresh` try again.
+    const wasLocked = config.problem !== undefined && isLocked(config.path);
+    this.#stamps.set(config.path, wasLocked ? "locked" : fileStamp(config.path));
     return config;
   }
 }

@@ -8,16 +8,17 @@ import {
   type TsConfigJson,
   type TsConfigResult,
 } from "get-tsconfig";
-import { fileLimits, describeReadError } from "../../platform/files/limits.ts";
+import { fileLimits } from "../../platform/files/limits.ts";
 import { checkFileSize } from "../../platform/files/read-sync.ts";
 import { ownPackage, packageName } from "./packages.ts";
 import { formatList, pluralise } from "../../text/index.ts";
+import { describeFileError, retryWhileLockedSync } from "../../platform/files/access.ts";
 
 /** Reads the tsconfig.json that applies to the files of a folder. */
 export function readConfig(path: string, folder: string): ProjectConfig {
   try {
     checkFileSize(path, statSync(path), fileLimits.text);
-    const config = parseTsconfig(path);
+    const config = retryWhileLockedSync(() => parseTsconfig(path));
     const chosen = findReferencedProject(join(folder, "cell.tsx"), { path, config }) ?? { path, config };
     const match = createPathsMatcher(chosen);
     return {
@@ -28,7 +29,7 @@ export function readConfig(path: string, folder: string): ProjectConfig {
       ...findUnsupportedOptions(chosen),
     };
   } catch (error) {
-    const problem = `${path} cannot be used: ${describeReadError(error)}`;
+    const problem = `${path} cannot be used: ${describeFileError(error)}`;
     return { path, options: {}, pathsFor: () => [], problem };
   }
 }

@@ -9,6 +9,7 @@ import { fileLimits, tooLarge } from "../../platform/files/limits.ts";
 import { staticSpecifiers } from "../language/declarations.ts";
 import { connectionProblem, RemoteError, offlineError, isRemote } from "./specifier.ts";
 import { parse, type Lang } from "../language/parse.ts";
+import { AccessError, isNotFound } from "../../platform/files/index.ts";
 
 /** A module that was fetched from a URL. */
 export interface FetchedModule {
@@ -34,7 +35,9 @@ export class FetchedModules {
     try {
       const found = JSON.parse(readModule(this.#recordPath(url))) as FetchedModule;
       return existsSync(found.path) ? found : undefined;
-    } catch {
+    } catch (error) {
+      // Fetching it again would replace the version that the notebook has been using.
+      if (error instanceof AccessError && !isNotFound(error)) throw new RemoteError(error.message);
       return undefined;
     }
   }

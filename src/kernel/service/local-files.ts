@@ -2,7 +2,7 @@ import { lstatSync, statSync } from "node:fs";
 import { createRequire, isBuiltin } from "node:module";
 import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import { readModule } from "../../platform/files/read-sync.ts";
+import { readModule, isLocked } from "../../platform/files/read-sync.ts";
 import { dynamicSpecifiers, staticSpecifiers } from "../language/declarations.ts";
 import { findFile, firstFound, fileStamp } from "../project/find-file.ts";
 import type { Project } from "./project.ts";
@@ -10,6 +10,7 @@ import { parse } from "../language/parse.ts";
 import type { Diagnostic } from "vscode-languageserver-types";
 import { folderOfPackage, packageName, typesPackageName } from "../project/packages.ts";
 import { isMissingModuleDiagnostic, isMissingTypesDiagnostic, specifierIn } from "./diagnostics.ts";
+import { AccessError } from "../../platform/files/access.ts";
 
 /** A file event of the Language Server Protocol. */
 export interface FileEvent {
@@ -19,8 +20,11 @@ export interface FileEvent {
 
 const changeType = { created: 1, changed: 2, deleted: 3 } as const;
 
+/** Differs from every real stamp, so the file counts as changed once it can be read. */
+const unread = "unread";
+
 interface LocalFile {
-  /** Modification time and size; empty if the file does not exist. */
+  /** Modification time and size; empty if the file does not exist, and {@link unread} while it cannot be read. */
   readonly stamp: string;
   readonly specifiers: readonly string[];
 }
@@ -58,15 +62,26 @@ export class LocalFiles {
     return events;
   }
 
+  /** The files that have been found so far. */
+  get paths(): readonly string[] {
+    return [...this.#files.keys()];
+  }
+
+  /** Makes each file that is locked at this moment count as changed once it is free, for a reader that may have missed it. */
+  noteLocks(): void {
+    for (const [path, file] of this.#files)
+      if (isLocked(path)) this.#files.set(path, { ...file, stamp: unread });
+  }
+
   #visit(specifier: string, importer: string, seen: Set<string>, events: FileEvent[]): void {
     const path = this.#resolve(specifier, importer, events);
     if (path === undefined || seen.has(path)) return;
     seen.add(path);
     const before = this.#files.get(path);
-    const stamp = fileStamp(path);
-    const file = before && before.stamp === stamp ? before : { stamp, specifiers: readSpecifiers(path) };
+    const file = currentVersion(path, before);
     this.#files.set(path, file);
-    if (before && file !== before) events.push(event(path, before.stamp === "" ? "created" : "changed"));
+    if (before && file !== before && file.stamp !== unread)
+      events.push(event(path, before.stamp === "" ? "created" : "changed"));
     for (const next of file.specifiers) this.#visit(next, path, seen, events);
   }
 
@@ -106,6 +121,21 @@ function resolveWithNode(specifier: string, importer: string): string | undefine
 
 function event(path: string, type: keyof typeof changeType): FileEvent {
   return { uri: pathToFileURL(path).href, type: changeType[type] };
+}
+
+/** Returns `before` itself if the file is unchanged. */
+function currentVersion(path: string, before: LocalFile | undefined): LocalFile {
+  const stamp = fileStamp(path);
+  if (before?.stamp === stamp) return before;
+  const notYet = { stamp: unread, specifiers: before?.specifiers ?? [] };
+  // The next call tries again, so this one need not wait for the lock.
+  if (isLocked(path)) return notYet;
+  try {
+    return { stamp, specifiers: readSpecifiers(path) };
+  } catch (error) {
+    if (error instanceof AccessError) return notYet;
+    throw error;
+  }
 }
 
 function readSpecifiers(path: string): readonly string[] {

@@ -163,6 +163,8 @@ export interface Course {
   readonly levels: LevelResults;
   /** Why some or all of the stored results are missing from `levels`. */
   readonly levelsProblem?: string;
+  /** Why the exercises are listed without their results. */
+  readonly progressProblem?: string;
   readonly workFolder: string;
 }
 

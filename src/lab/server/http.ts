@@ -2,15 +2,15 @@
 import type { Socket, AddressInfo } from "node:net";
 import { errorCodes, type FastifyInstance, type FastifyReply, type FastifyRequest } from "fastify";
 import type { Duplex } from "node:stream";
-import { formatMegabytes, LimitError } from "../../platform/files/index.ts";
+import { formatMegabytes, LimitError, AccessError } from "../../platform/files/index.ts";
 
 /** An expected failure, with the status code and the message for the response. */
 export class HttpError extends Error {
   override readonly name = "HttpError";
   readonly statusCode: number;
 
-  constructor(statusCode: number, message: string) {
-    super(message);
+  constructor(statusCode: number, message: string, options?: ErrorOptions) {
+    super(message, options);
     this.statusCode = statusCode;
   }
 }
@@ -53,7 +53,8 @@ export function addErrorHandlers(app: FastifyInstance): void {
         413,
         `The request is larger than ${formatMegabytes(request.routeOptions.bodyLimit)}, which is the limit.`,
       );
-    if (error instanceof LimitError) return sendError(reply, 500, error.message);
+    if (error instanceof LimitError || error instanceof AccessError)
+      return sendError(reply, 500, error.message);
     const status = error.statusCode ?? 500;
     // An HttpError is expected. Log any other server error with its stack.
     if (!(error instanceof HttpError) && status >= 500) request.log.error(error);

@@ -2,7 +2,13 @@
 import { existsSync } from "node:fs";
 import { access, constants, realpath, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { notFoundMessage, makeFolder, readText, retryWhileLocked } from "../../platform/files/index.ts";
+import {
+  notFoundMessage,
+  makeFolder,
+  readText,
+  retryWhileLocked,
+  AccessError,
+} from "../../platform/files/index.ts";
 import { findKernelSpec, KernelNotFoundError } from "../../kernel/client/index.ts";
 import { isLoopback, newToken } from "./access.ts";
 import type { HubSettings } from "./hub/index.ts";
@@ -65,8 +71,16 @@ export async function startLab(options: LabOptions = {}): Promise<Lab> {
   const exercises = exercisesHere(work);
   await requireKernel(kernelName);
   // On any address but loopback the token crosses the network unencrypted, so it is not reused across starts.
-  const starts = hub === undefined && isLoopback(host) ? options.starts : undefined;
-  const last = starts === undefined ? null : await lastStart(starts, work);
+  let starts = hub === undefined && isLoopback(host) ? options.starts : undefined;
+  const last =
+    starts === undefined
+      ? null
+      : await lastStart(starts, work).catch((error: AccessError) => {
+          // Keep the saved token for the next start, unless the user wants it replaced.
+          if (options.newToken !== true) starts = undefined;
+          process.emitWarning(`Links from earlier starts do not work this time, because ${error.message}`);
+          return null;
+        });
   const token = options.token ?? (options.newToken ? undefined : last?.token) ?? newToken();
   const app = await buildServer({
     token,
@@ -142,6 +156,8 @@ const hasModes = process.platform !== "win32";
 /**
  * The saved token and port for this work folder. Returns null if there are none, or if other users could have read the
  * file, in which case the lab generates a new token.
+ *
+ * @throws AccessError
  */
 export async function lastStart(starts: string, work: string): Promise<LastStart | null> {
   const file = await fileFor(starts, work).catch(() => null);
@@ -150,7 +166,8 @@ export async function lastStart(starts: string, work: string): Promise<LastStart
     const { mode } = await stat(file);
     if (hasModes && (mode & 0o077) !== 0) return null;
     return parse(schema, JSON.parse(await readText(file)));
-  } catch {
+  } catch (error) {
+    if (error instanceof AccessError) throw error;
     process.emitWarning(
       `${file} is damaged, so the lab starts with a new token; links from earlier starts no longer work.`,
     );

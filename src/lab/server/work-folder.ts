@@ -6,18 +6,20 @@ import {
   fileLimits,
   readBytes,
   readText,
-  describeReadError,
+  describeFileError,
   SerialQueue,
   writeAtomically,
   makeFolder,
   moveFile,
+  AccessError,
+  readStored,
+  retryWhileLocked,
 } from "../../platform/files/index.ts";
 import { catalogue } from "../../judge/core/index.ts";
 import { isUntouched, layOut, solutionFile, stubText } from "../../judge/study/index.ts";
 import { recordedDigestOf } from "../../judge/study/stubs.ts";
 import { shownPath } from "../../judge/study/folders.ts";
 import type { SolutionFiles, EditTimes } from "../shared/solutions.ts";
-import { HttpError } from "./http.ts";
 import type { OpenedWork, SavedWork } from "../host/host.ts";
 import {
   findDamaged,
@@ -81,7 +83,7 @@ async function write(path: string, text: string, folders: WorkFolders): Promise<
     makeFolder(dirname(target));
     await writeAtomically(target, text);
   } catch (error) {
-    throw new Error(`${target} cannot be written: ${(error as Error).message}.`, { cause: error });
+    throw new Error(`${target} cannot be written: ${describeFileError(error)}.`, { cause: error });
   }
 }
 
@@ -106,7 +108,7 @@ async function readWork(folders: WorkFolders): Promise<WorkOnDisk> {
       if (!(await stat(file)).isFile()) throw new Error("it is not a file");
       if (!(await isUnmodified(path, file))) work.set(path, await readText(file, limitOf(path)));
     } catch (error) {
-      problems.set(path, `${file} cannot be read: ${describeReadError(error)}.`);
+      problems.set(path, `${file} cannot be read: ${describeFileError(error)}.`);
     }
   }
   return { work, problems };
@@ -166,14 +168,18 @@ export class CopiesOnDisk implements CopyStore {
     this.writing.run(async () => {
       const file = this.fileOf(slug);
       const stored = await this.read(slug).catch((error: Error) => error);
+      // Only a copy that has been read can count as damaged. This one may hold newer work from another tab.
+      if (stored instanceof Error && stored.cause instanceof AccessError) throw stored;
       const { write, backUp, result } = decide(() => {
         if (stored instanceof Error) throw stored;
         return stored;
       });
       const backup = backUp && stored !== null ? this.#newBackup(slug) : null;
       // An intact copy is copied rather than moved, so that it stays in place until its replacement is written.
-      if (backup !== null)
-        await (write === null || stored instanceof Error ? moveFile : copyFile)(file, backup);
+      if (backup !== null) {
+        if (write === null || stored instanceof Error) await moveFile(file, backup);
+        else await retryWhileLocked(() => copyFile(file, backup));
+      }
       if (write) {
         makeFolder(this.folder);
         await writeNotebook(file, write);
@@ -208,10 +214,7 @@ export function solutionFilesOnDisk(exercises: string): SolutionFiles {
   const writing = new SerialQueue();
   const folderOf = (slug: string): string => dirname(solutionFile(slug, exercises));
   const read = async (slug: string, name: string): Promise<string | null> =>
-    readText(join(folderOf(slug), name)).catch((error: NodeJS.ErrnoException) => {
-      if (error.code === "ENOENT" || error.code === "ENOTDIR") return null;
-      throw new HttpError(500, `${join(folderOf(slug), name)} cannot be read: ${describeReadError(error)}.`);
-    });
+    readStored(join(folderOf(slug), name));
   return {
     place: (slug) => shownPath(solutionFile(slug, exercises)),
     stub: stubText,

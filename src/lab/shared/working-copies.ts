@@ -65,6 +65,7 @@ export interface CopyStore {
    *
    * @param decide calls `read` to get the stored copy, and returns the change. It must be synchronous.
    * @returns the result of `decide`, and the path of the backup if one was made.
+   * @throws Error if the copy cannot be read just now. `read` throws only if it is damaged.
    */
   change<T>(
     slug: string,
@@ -185,7 +186,7 @@ export class WorkingCopies {
 
   /**
    * Writes the cells if the copy is still at revision `base`. Saving cells that are already stored is not a conflict, so
-   * a save is idempotent. If the stored copy is unreadable, it is backed up and replaced whatever `base` is.
+   * a save is idempotent. If the stored copy is damaged, it is backed up and replaced whatever `base` is.
    */
   async save(
     lesson: CourseLesson,

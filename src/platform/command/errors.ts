@@ -1,5 +1,5 @@
 import { CommanderError } from "commander";
-import { notFoundMessage, LimitError } from "../files/index.ts";
+import { notFoundMessage, LimitError, AccessError, describeFileError, mayBeLocked } from "../files/index.ts";
 import { incompleteInstallation, unavailableExitCode } from "../runtime/index.ts";
 import { exitCode } from "./exit-codes.ts";
 
@@ -40,9 +40,14 @@ export function report(error: unknown): number {
     process.stderr.write(`paxoslab: ${error.message}\n`);
     return error.exitCode;
   }
-  if (error instanceof LimitError) return report(new CliError(error.message, unreadableFileExitCode));
+  if (error instanceof LimitError || error instanceof AccessError)
+    return report(new CliError(error.message, unreadableFileExitCode));
   if (isOutOfSpace(error))
     return report(cannotBeWritten(writtenPath(error) ?? "A file", error, unreadableFileExitCode));
+  if (mayBeLocked(error) && writtenPath(error) !== undefined) {
+    const message = `${writtenPath(error)} cannot be used: ${describeFileError(error)}.`;
+    return report(new CliError(message, unreadableFileExitCode));
+  }
   if (error instanceof CommanderError) {
     // Commander has already printed its error, the help or the version.
     return error.exitCode === 0 ? exitCode.ok : exitCode.badUsage;
@@ -66,16 +71,6 @@ export function writtenPath(error: unknown): string | undefined {
   return dest ?? path;
 }
 
-/** Describes why a file cannot be read or written, as a clause to follow a colon. */
-export function describeFileError(error: unknown): string {
-  if (error instanceof LimitError) return error.reason;
-  const { code, message, syscall } = error as NodeJS.ErrnoException;
-  // This happens under `/proc` and similar file systems, and for a missing drive on Windows.
-  if (code === "ENOENT" && syscall === "mkdir") return "a folder cannot be created there";
-  const reason = code !== undefined && Object.hasOwn(reasonsByCode, code) ? reasonsByCode[code] : undefined;
-  return reason ?? message;
-}
-
 export function cannotBeRead(path: string, error: unknown, exitCode: number): CliError {
   const isMissing = (error as NodeJS.ErrnoException).code === "ENOENT";
   const message = isMissing
@@ -86,19 +81,6 @@ export function cannotBeRead(path: string, error: unknown, exitCode: number): Cl
 
 export const cannotBeWritten = (path: string, error: unknown, exitCode: number): CliError =>
   new CliError(`${path} cannot be written: ${describeFileError(error)}.`, exitCode, { cause: error });
-
-const reasonsByCode: Readonly<Record<string, string>> = {
-  ENOENT: "no such file or folder",
-  EISDIR: "it is a folder",
-  ENOTDIR: "part of its path is a file, not a folder",
-  EEXIST: "a file with that name already exists",
-  EACCES: "permission denied (EACCES)",
-  EPERM: "operation not permitted (EPERM)",
-  EROFS: "the file system is read-only",
-  ENOSPC: "the disk is full",
-  EDQUOT: "the disk quota is exceeded",
-  EFBIG: "the file is too large for this file system",
-};
 
 /** Prints a warning to standard error, because the report may be on standard output. */
 export const warn = (message: string): void => void process.stderr.write(`paxoslab: ${message}\n`);

@@ -5,7 +5,6 @@ export {
   warn,
   badUsage,
   cannotBeWritten,
-  describeFileError,
   report,
   cannotBeRead,
   requireCompleteInstallation,

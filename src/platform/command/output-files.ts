@@ -1,7 +1,7 @@
 import { constants } from "node:fs";
-import { access, stat } from "node:fs/promises";
+import { access, open, stat } from "node:fs/promises";
 import { dirname } from "node:path";
-import { writeAtomically } from "../files/index.ts";
+import { writeAtomically, inUseReason, retryWhileLocked } from "../files/index.ts";
 import { badUsage, CliError, cannotBeWritten } from "./errors.ts";
 
 /** Writes the output files that the user has named. Every error is a CliError with the exit code `code`. */
@@ -47,5 +47,14 @@ async function whyUnwritable(file: string): Promise<string | null> {
     return `the folder ${folder} does not exist or is not writable`;
   }
   const existing = await stat(file).catch(() => null);
-  return existing?.isDirectory() === true ? "it is a folder" : null;
+  if (existing?.isDirectory() === true) return "it is a folder";
+  return existing?.isFile() === true && (await isInUse(file)) ? inUseReason : null;
+}
+
+/** Whether another program keeps writers out, as Excel does on Windows. Any other obstacle shows when the file is written. */
+async function isInUse(file: string): Promise<boolean> {
+  return retryWhileLocked(async () => (await open(file, "r+")).close()).then(
+    () => false,
+    (error: NodeJS.ErrnoException) => error.code === "EBUSY",
+  );
 }

@@ -1,21 +1,27 @@
 import { existsSync, mkdirSync, statSync } from "node:fs";
 import { rename } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import writeFileAtomic from "write-file-atomic";
+import { asAccessError, retryWhileLocked } from "./access.ts";
 import { asidePath } from "./aside.ts";
 
 /**
  * Replaces a file atomically, so that readers see either the old contents or the new. Retries briefly if another
  * program has locked the file.
+ *
+ * @throws AccessError
  */
 export async function writeAtomically(path: string, text: string | Buffer): Promise<void> {
-  await retryWhileLocked(() => writeFileAtomic(path, text));
+  await retryWhileLocked(() => writeFileAtomic(path, text)).catch((error: unknown) => {
+    throw asAccessError(path, "written", error);
+  });
 }
 
-/** Renames a file, retrying briefly if another program has locked it. */
+/** Renames a file, retrying briefly if another program has locked it. @throws AccessError */
 export async function moveFile(from: string, to: string): Promise<void> {
-  await retryWhileLocked(() => rename(from, to));
+  await retryWhileLocked(() => rename(from, to)).catch((error: unknown) => {
+    throw asAccessError(from, "moved", error);
+  });
 }
 
 /** Renames a damaged file, and returns its new path. */
@@ -23,28 +29,6 @@ export async function setAside(file: string): Promise<string> {
   const aside = asidePath(file, existsSync);
   await moveFile(file, aside);
   return aside;
-}
-
-/**
- * The error codes that Windows reports while a virus scanner, OneDrive or an editor holds a lock on a file. They can
- * also mean missing permissions, so the error of the last attempt is rethrown.
- */
-const lockedCodes: ReadonlySet<string | undefined> = new Set(["EBUSY", "EPERM", "EACCES"]);
-
-/** The delay before each retry, in milliseconds; about a second in total. */
-const retryDelaysMs = [10, 20, 40, 80, 160, 300, 400] as const;
-
-/** Retries `work` for about a second while another program has locked the file. */
-export async function retryWhileLocked<T>(work: () => Promise<T>): Promise<T> {
-  for (const delayMs of retryDelaysMs) {
-    try {
-      return await work();
-    } catch (error) {
-      if (!lockedCodes.has((error as NodeJS.ErrnoException).code)) throw error;
-      await sleep(delayMs);
-    }
-  }
-  return work();
 }
 
 interface FolderOptions {

@@ -1,13 +1,21 @@
 /** File operations that work the same on Linux, macOS and Windows. */
 export { decodeText, decodingNote, withUnixLineEnds, textDigest } from "./text.ts";
 export { setImportRules } from "./import-rules.ts";
-export { makeFolder, moveFile, setAside, writeAtomically, retryWhileLocked, isSamePath } from "./disk.ts";
-export { readBytes, readJsonText, readText } from "./read.ts";
+export { makeFolder, moveFile, setAside, writeAtomically, isSamePath } from "./disk.ts";
+export {
+  AccessError,
+  describeFileError,
+  inUseReason,
+  isSystemError,
+  mayBeLocked,
+  retryWhileLocked,
+} from "./access.ts";
+export { readBytes, readJsonText, readStored, readText } from "./read.ts";
 export { readBytesSync, readTextSync } from "./read-sync.ts";
 export {
   fileLimits,
   LimitError,
-  describeReadError,
+  isNotFound,
   requireJsonLimits,
   type FileLimit,
   requireCount,

@@ -95,12 +95,6 @@ export class LimitError extends RangeError {
   }
 }
 
-/** Describes why a read failed, as a clause that can follow "FILE cannot be read:". */
-export function describeReadError(error: unknown): string {
-  if (error instanceof LimitError) return error.reason;
-  return isNotFound(error) ? "file not found" : (error as Error).message;
-}
-
 /** Whether a file system error means that the path, or one of its parent folders, does not exist. */
 export function isNotFound(error: unknown): boolean {
   const { code } = error as { readonly code?: unknown };

@@ -2,28 +2,31 @@
  * Reads regular files synchronously, within their limits. The kernel loads this module at startup, so it has few
  * imports.
  */
-import { readFileSync, statSync, type Stats } from "node:fs";
-import { notFoundMessage } from "./not-found.ts";
-import { fileLimits, isNotFound, LimitError, requireSize, type FileLimit } from "./limits.ts";
+import { closeSync, openSync, readFileSync, statSync, type Stats } from "node:fs";
+import { asAccessError, mayBeLocked, retryWhileLockedSync } from "./access.ts";
+import { fileLimits, LimitError, requireSize, type FileLimit } from "./limits.ts";
 import { decodeText, withUnixLineEnds } from "./text.ts";
 
-/** @throws LimitError, or the file system's error. */
+/** Retries briefly if another program has locked the file. @throws LimitError, AccessError */
 export function readBytesSync(path: string, limit: FileLimit): Buffer {
   try {
-    checkFileSize(path, statSync(path), { ...limit, allowsPipes: false });
-    return readFileSync(path);
+    return retryWhileLockedSync(() => {
+      checkFileSize(path, statSync(path), { ...limit, allowsPipes: false });
+      return readFileSync(path);
+    });
   } catch (error) {
-    throw withNotFoundMessage(path, error);
+    throw asAccessError(path, "read", error);
   }
 }
 
-/**
- * Replaces the message of a "file not found" error with our standard wording, and keeps its `code`, which callers test.
- * Other errors are returned unchanged.
- */
-export function withNotFoundMessage(path: string, error: unknown): unknown {
-  if (isNotFound(error)) (error as Error).message = notFoundMessage("File", path);
-  return error;
+/** Whether a regular file is locked at this moment. */
+export function isLocked(path: string): boolean {
+  try {
+    closeSync(openSync(path, "r"));
+    return false;
+  } catch (error) {
+    return mayBeLocked(error);
+  }
 }
 
 /** Reads a text file, detecting its encoding and normalising line breaks to `\n`. */

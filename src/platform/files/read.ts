@@ -1,23 +1,36 @@
 /** Every file that a user can choose or edit is read through this module or read-sync.ts, which enforce its limits. */
 import { open, stat, type FileHandle } from "node:fs/promises";
-import { retryWhileLocked } from "./disk.ts";
-import { fileLimits, requireJsonLimits, tooLarge, type FileLimit } from "./limits.ts";
-import { checkFileSize, withNotFoundMessage } from "./read-sync.ts";
+import { asAccessError, retryWhileLocked } from "./access.ts";
+import { fileLimits, isNotFound, requireJsonLimits, tooLarge, type FileLimit } from "./limits.ts";
+import { checkFileSize } from "./read-sync.ts";
 import { decodeText, withUnixLineEnds } from "./text.ts";
 
 /**
  * Reads a text file, detecting its encoding and normalising line breaks to `\n`.
  *
- * @throws LimitError, or the file system's error.
+ * @throws LimitError, AccessError
  */
 export async function readText(path: string, limit: FileLimit = fileLimits.text): Promise<string> {
   return withUnixLineEnds(decodeText(await readBytes(path, limit)).text);
 }
 
 /**
+ * Reads a text file that we keep between runs, or returns null if there is none yet. A caller that replaces damaged files
+ * must let an AccessError through, because nothing is known about a file that has not been read.
+ *
+ * @throws LimitError, AccessError
+ */
+export async function readStored(path: string, limit?: FileLimit): Promise<string | null> {
+  return readText(path, limit).catch((error: unknown) => {
+    if (isNotFound(error)) return null;
+    throw error;
+  });
+}
+
+/**
  * Reads a text file and checks that it is safe to parse as JSON.
  *
- * @throws LimitError, or the file system's error.
+ * @throws LimitError, AccessError
  */
 export async function readJsonText(path: string, limit: FileLimit = fileLimits.text): Promise<string> {
   const text = await readText(path, limit);
@@ -30,19 +43,26 @@ export async function readJsonText(path: string, limit: FileLimit = fileLimits.t
  *
  * @param checkStart receives the first bytes, and may throw to avoid reading the rest of a large file of the wrong
  * type.
- * @throws LimitError, or the file system's error.
+ * @throws LimitError, AccessError
  */
 export async function readBytes(
   path: string,
   limit: FileLimit,
   checkStart?: (start: Buffer) => void,
 ): Promise<Buffer> {
-  // Check before opening, because opening a pipe blocks until there is a writer.
-  const stats = await retryWhileLocked(() => stat(path)).catch((error: unknown) => {
-    throw withNotFoundMessage(path, error);
+  return retryWhileLocked(() => readOnce(path, limit, checkStart)).catch((error: unknown) => {
+    throw asAccessError(path, "read", error);
   });
-  const size = checkFileSize(path, stats, limit);
-  await using file = await retryWhileLocked(() => open(path));
+}
+
+async function readOnce(
+  path: string,
+  limit: FileLimit,
+  checkStart?: (start: Buffer) => void,
+): Promise<Buffer> {
+  // Check before opening, because opening a pipe blocks until there is a writer.
+  const size = checkFileSize(path, await stat(path), limit);
+  await using file = await open(path);
   // Allocate one byte more than the expected size, so that a partly filled buffer signals the end of the file. A pipe has
   // no size and a file may grow, so we also count the bytes against the limit as we read them.
   let buffer = Buffer.allocUnsafe(size + 1);

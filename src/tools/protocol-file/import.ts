@@ -11,6 +11,7 @@ import {
   LimitError,
   readBytesSync,
   setImportRules,
+  AccessError,
 } from "../../platform/files/index.ts";
 import {
   formatValue,
@@ -48,7 +49,8 @@ async function importOf(path: string, load: () => Promise<unknown>): Promise<Exp
   try {
     return (await Promise.race([load(), rejectAfterTimeout()])) as Exported;
   } catch (error) {
-    if (error instanceof LimitError) throw new FileError(error.message, { cause: error });
+    if (error instanceof LimitError || error instanceof AccessError)
+      throw new FileError(error.message, { cause: error });
     if (error instanceof SyntaxError) rejectConflict(path, error);
     const why = error instanceof Error ? error.message : `it throws ${formatValue(error)}`;
     throw new FileError(`${path} cannot be loaded: ${lineOf(error)}${why}`, { cause: error });

@@ -108,7 +108,9 @@ function withCacheError<T>(work: () => T): T {
   try {
     return work();
   } catch (error) {
-    throw new CacheError(`The cache cannot be used: ${(error as Error).message}.`, { cause: error });
+    throw new CacheError(`The cache cannot be used: ${(error as Error).message.replace(/\.$/, "")}.`, {
+      cause: error,
+    });
   }
 }
 

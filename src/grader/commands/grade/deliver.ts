@@ -4,7 +4,13 @@ import { rm } from "node:fs/promises";
 import { dirname, join, basename, isAbsolute, relative, resolve } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { ZipFile } from "yazl";
-import { fileLimits, makeFolder, readText, writeAtomically } from "../../../platform/files/index.ts";
+import {
+  fileLimits,
+  makeFolder,
+  writeAtomically,
+  readStored,
+  AccessError,
+} from "../../../platform/files/index.ts";
 import {
   classroom50Needs,
   oneLine,
@@ -133,6 +139,7 @@ export async function write(rendered: Rendered, out: string, isQuiet = false): P
     const written = rendered.kind === "pages" ? join(out, "index.html") : out;
     if (!isQuiet) process.stderr.write(`Wrote ${written}\n`);
   } catch (error) {
+    if (error instanceof AccessError) throw fileError(error.message, error);
     throw cannotBeWritten(out, error, gradeExitCode.file);
   }
 }
@@ -190,7 +197,7 @@ export async function createZip(files: readonly GeneratedFile[]): Promise<Buffer
 /** Writes the pages of a class, and removes those of students who are no longer in it. */
 export async function writePages(folder: string, pages: readonly Page[]): Promise<void> {
   makeFolder(folder);
-  const before = await readText(join(folder, "index.html"), fileLimits.report).catch(() => "");
+  const before = (await readStored(join(folder, "index.html"), fileLimits.report)) ?? "";
   for (const { name, text } of pages) await writeAtomically(join(folder, name), text);
   // Names that differ only in case are the same file on Windows and macOS.
   const kept = new Set(pages.map(({ name }) => name.toLowerCase()));

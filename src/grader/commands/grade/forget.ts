@@ -10,10 +10,11 @@ import {
   requireJsonLimits,
   retryWhileLocked,
   writeAtomically,
+  describeFileError,
 } from "../../../platform/files/index.ts";
 import { pluralise } from "../../../text/index.ts";
 import { oneLine } from "../../index.ts";
-import { cannotBeRead, CliError, describeFileError, warn } from "../../../platform/command/index.ts";
+import { cannotBeRead, CliError, warn } from "../../../platform/command/index.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 import { fileError, readUserFile, loadRoster } from "./course.ts";
 import { searchNames, type Occurrence, type SearchResult } from "./name-search.ts";

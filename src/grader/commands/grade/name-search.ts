@@ -3,8 +3,7 @@ import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { fromBufferPromise } from "yauzl";
-import { decodeText, fileLimits, readBytes } from "../../../platform/files/index.ts";
-import { describeFileError } from "../../../platform/command/index.ts";
+import { decodeText, fileLimits, readBytes, describeFileError } from "../../../platform/files/index.ts";
 
 export interface Occurrence {
   /** A file, or an entry of a zip file. */

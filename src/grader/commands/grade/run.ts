@@ -27,14 +27,7 @@ import {
   type RosteredReport,
 } from "../../index.ts";
 import { givenTexts } from "../../../judge/study/reference-solutions.ts";
-import {
-  badUsage,
-  CliError,
-  describeFileError,
-  cannotBeWritten,
-  warn,
-  ProgressLine,
-} from "../../../platform/command/index.ts";
+import { badUsage, CliError, cannotBeWritten, warn, ProgressLine } from "../../../platform/command/index.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 import {
   withCourseRules,
@@ -56,7 +49,12 @@ import { defaultExercises, namedExercises } from "./exercises.ts";
 import { onPlatform } from "./platform-rules.ts";
 import { readMerged, readReport } from "./stored-reports.ts";
 import { basename, dirname } from "node:path";
-import { makeFolder, retryWhileLocked } from "../../../platform/files/index.ts";
+import {
+  makeFolder,
+  retryWhileLocked,
+  describeFileError,
+  AccessError,
+} from "../../../platform/files/index.ts";
 import { rm } from "node:fs/promises";
 
 export const sharedSeedText =
@@ -233,8 +231,9 @@ export async function openVerdictFile(
   if (verdictPath === null) return VerdictFile.open(null);
   try {
     makeFolder(dirname(verdictPath));
-    return await retryWhileLocked(() => VerdictFile.open(verdictPath, others));
+    return await VerdictFile.open(verdictPath, others);
   } catch (error) {
+    if (error instanceof AccessError) throw fileError(error.message, error);
     throw cannotBeWritten(verdictPath, error, gradeExitCode.file);
   }
 }

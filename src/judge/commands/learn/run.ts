@@ -2,7 +2,7 @@ import { enableCompileCache } from "node:module";
 import { resolve } from "node:path";
 import { emitKeypressEvents, type Key as Press } from "node:readline";
 import { catalogue } from "../../core/index.ts";
-import { isSamePath } from "../../../platform/files/index.ts";
+import { isSamePath, describeFileError } from "../../../platform/files/index.ts";
 import {
   advance,
   afterAttempt,
@@ -32,7 +32,7 @@ import { rungText } from "../../study/ladder.ts";
 import { ReadyChecker } from "../../study/ready-checker.ts";
 import { followLadder } from "../../study/terminal-ladder.ts";
 import { withHint } from "../../study/progress-record.ts";
-import { badUsage, CliError, describeFileError, exitCode } from "../../../platform/command/index.ts";
+import { badUsage, CliError, exitCode } from "../../../platform/command/index.ts";
 import { checkExitCode } from "../exit-codes.ts";
 import { isSolutionHidden } from "../../study/reference-solutions.ts";
 import { typeErrorsFirst } from "./check.ts";

@@ -6,7 +6,7 @@ import { existsSync } from "node:fs";
 import { cp, readdir } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
 import { catalogue } from "../../../judge/core/index.ts";
-import { makeFolder, readText, writeAtomically } from "../../../platform/files/index.ts";
+import { makeFolder, readText, writeAtomically, isSystemError } from "../../../platform/files/index.ts";
 import {
   NotebookFileError,
   NotebookFormatError,
@@ -116,6 +116,7 @@ async function selectKernel(file: string, kernel: Destination["kernel"]): Promis
     if (name !== kernel.name) await writeNotebook(file, withKernel(copy, kernel));
   } catch (error) {
     if (!(error instanceof NotebookFormatError || error instanceof NotebookFileError)) throw error;
-    process.stderr.write(`paxoslab: ${error.message} Move the file away to get a new copy of the lesson.\n`);
+    const advice = isSystemError(error.cause) ? "" : " Move the file away to get a new copy of the lesson.";
+    process.stderr.write(`paxoslab: ${error.message}${advice}\n`);
   }
 }

@@ -2,10 +2,10 @@ import { existsSync, readdirSync, statSync } from "node:fs";
 import { access, constants, realpath } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { makeFolder } from "../../../platform/files/index.ts";
+import { makeFolder, describeFileError } from "../../../platform/files/index.ts";
 import type { Parameter, OtherLanguage } from "../../../kernel/ipynb/index.ts";
 import { formerNames } from "../../../lab/shared/former-names.ts";
-import { expandPatterns, badUsage, CliError, describeFileError } from "../../../platform/command/index.ts";
+import { expandPatterns, badUsage, CliError } from "../../../platform/command/index.ts";
 import { runExitCode } from "../exit-codes.ts";
 
 export interface RunFlags {

@@ -86,6 +86,11 @@ function CourseView({ course, front, recall }: CourseProps) {
       />
       <section aria-labelledby="lab:lessons">
         <h2 id="lab:lessons">Lessons</h2>
+        {course.progressProblem !== undefined && (
+          <p role="alert" class="notice warning">
+            {course.progressProblem}
+          </p>
+        )}
         {paths.length > 0 && <PathChoice paths={paths} lessons={course.lessons} />}
         <front.Find />
         <Lessons lessons={course.lessons} path={path} />

@@ -15,13 +15,14 @@ import {
   solutionText,
   stubText,
   updateExercise,
+  ProgressError,
 } from "../../../judge/study/index.ts";
 import { withHint, type ExerciseProgress as ProgressRecord } from "../../../judge/study/progress-record.ts";
 import { ReadyChecker } from "../../../judge/study/ready-checker.ts";
 import { isSolutionHidden } from "../../../judge/study/reference-solutions.ts";
 import { Solutions, progressForClient } from "../../shared/solutions.ts";
 import type { Calls } from "../../host/calls.ts";
-import type { CheckLine, ExerciseProgress } from "../../host/exercises.ts";
+import type { CheckReply, CheckLine, ExerciseProgress } from "../../host/exercises.ts";
 import { judgedCase, reportOf } from "../../host/report.ts";
 import { notFound, HttpError } from "../http.ts";
 import { importableIn } from "./importable.ts";
@@ -125,16 +126,34 @@ function addCheckRoute(
         if (disconnected.signal.aborted) return checkers.prepare(slug);
         const report = reportOf(checked);
         const isAttempt = report.kind === "judged" && !(await isUntouched(slug, file));
-        const progress = await updateProgress(slug, (before) =>
+        const result = await updateProgress(slug, (before) =>
           isAttempt ? afterAttempt(before, report, new Date()) : before,
+        ).then(
+          (progress) => ({ report, progress }),
+          async (error: unknown) => withoutSavedProgress(slug, report, work, error),
         );
-        writeLine({ kind: "end", report, progress });
+        writeLine({ kind: "end", ...result });
         stream.end();
       };
       check().catch((error: Error) => stream.destroy(error));
       return reply.type("application/x-ndjson").send(stream);
     },
   );
+}
+
+/** A verdict is shown even if it cannot be recorded, together with the reason. */
+async function withoutSavedProgress(
+  slug: string,
+  report: CheckReply["report"],
+  work: string,
+  error: unknown,
+): Promise<CheckReply> {
+  if (!(error instanceof ProgressError)) throw error;
+  const { exercises } = await readProgress(join(work, "progress.json"));
+  return {
+    report: report.kind === "judged" ? { ...report, remarks: [...report.remarks, error.message] } : report,
+    progress: progressForClient(slug, exercises[slug]),
+  };
 }
 
 function compilerCalls(app: FastifyInstance, exercises: string): Pick<Calls, keyof Language> {

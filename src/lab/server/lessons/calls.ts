@@ -86,7 +86,11 @@ async function listCourse(
   { catalogue, disk, copies, exercises: folder }: CourseParts,
   results: Pick<Course, "levels" | "levelsProblem">,
 ): Promise<Course> {
-  const solved = await readProgress(join(disk.folder, "progress.json"));
+  const unread: { progressProblem?: string } = {};
+  const solved = await readProgress(
+    join(disk.folder, "progress.json"),
+    (problem) => void (unread.progressProblem = problem),
+  );
   const written = await readEditTimes(folder);
   const lessons = (await catalogue.list()).map(async (lesson) => {
     const exercises = exercisesOf(lesson.slug, allExercises, solved, written);
@@ -97,6 +101,7 @@ async function listCourse(
     lessons: await Promise.all(lessons),
     exercises: exercisesOf("", allExercises, solved, written),
     ...results,
+    ...unread,
     workFolder: disk.folder,
   };
 }

@@ -194,7 +194,7 @@ export async function readForPage(path: string, onRepair?: (repair: string) => v
     return await readNotebook(path, onRepair);
   } catch (error) {
     if (error instanceof NotebookFormatError || error instanceof NotebookFileError)
-      throw new HttpError(500, error.message);
+      throw new HttpError(500, error.message, { cause: error.cause });
     throw error;
   }
 }

@@ -6,10 +6,11 @@ import {
   notFoundMessage,
   makeFolder,
   readTextSync,
-  describeReadError,
+  describeFileError,
   SerialQueue,
   writeAtomically,
   textDigest,
+  AccessError,
 } from "../../../platform/files/index.ts";
 import {
   serializeNotebook,
@@ -41,22 +42,24 @@ export class OwnNotebooks {
   readonly #work: CopiesOnDisk;
   readonly #lessons: string;
   /** Paths by slug, most recently opened last. */
-  readonly #paths: Map<string, string>;
+  #paths = new Map<string, string>();
+  #isListLoaded = false;
   readonly #writing = new SerialQueue();
 
   constructor(work: CopiesOnDisk, lessons: string) {
     [this.#work, this.#lessons] = [work, lessons];
-
-    this.#paths = new Map(readList(this.#list).map((path) => [slugOf(path), path]));
+    this.#loadList();
   }
 
   readonly calls: Pick<Calls, "recentNotebooks" | "completePath" | "openNotebook" | "createNotebook"> = {
-    recentNotebooks: async () =>
-      [...this.#paths]
+    recentNotebooks: async () => {
+      this.#loadList();
+      return [...this.#paths]
         .filter(([, path]) => existsSync(path))
         .map(([slug, path]) => ({ slug, path }))
         .toReversed()
-        .slice(0, maxRecent),
+        .slice(0, maxRecent);
+    },
     completePath,
     openNotebook: async (typed) => {
       const path = notebookPath(typed);
@@ -126,10 +129,20 @@ export class OwnNotebooks {
     return [await real(this.#lessons), await real(this.#work.folder)].includes(await real(folder));
   }
 
+  /** Reads the stored list, unless an earlier call has succeeded. */
+  #loadList(): void {
+    const stored = this.#isListLoaded ? null : readList(this.#list);
+    if (stored === null) return;
+    this.#paths = new Map([...stored.map((path) => [slugOf(path), path] as const), ...this.#paths]);
+    this.#isListLoaded = true;
+  }
+
   async #remember(path: string): Promise<string> {
+    this.#loadList();
     const slug = slugOf(path);
     this.#paths.delete(slug);
     this.#paths.set(slug, path);
+    if (!this.#isListLoaded) return slug;
     makeFolder(this.#work.folder);
     await this.#writing.run(async () =>
       writeAtomically(this.#list, JSON.stringify([...this.#paths.values()], null, 1)),
@@ -235,15 +248,19 @@ async function create(path: string): Promise<void> {
   );
 }
 
-/** A damaged list is treated as empty. No work is lost, since each notebook can be opened again by its path. */
-function readList(file: string): readonly string[] {
+/**
+ * A damaged list is treated as empty. No work is lost, since each notebook can be opened again by its path.
+ *
+ * @returns null if the file cannot be read just now.
+ */
+function readList(file: string): readonly string[] | null {
   if (!existsSync(file)) return [];
   try {
     return (JSON.parse(readTextSync(file)) as readonly unknown[]).filter((path) => typeof path === "string");
   } catch (error) {
     process.emitWarning(
-      `${file} cannot be read, so the start page lists no notebooks: ${describeReadError(error)}`,
+      `${file} cannot be read, so the start page lists no notebooks: ${describeFileError(error)}`,
     );
-    return [];
+    return error instanceof AccessError ? null : [];
   }
 }

@@ -2,13 +2,14 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import {
-  describeReadError,
   makeFolder,
   moveFile,
-  readText,
   SerialQueue,
   setAside,
   writeAtomically,
+  AccessError,
+  LimitError,
+  readStored,
 } from "../../../platform/files/index.ts";
 import type { Course } from "../../host/lessons.ts";
 import type { LevelResults } from "../../shared/level-results.ts";
@@ -21,13 +22,14 @@ import {
   type ReviewHistory,
 } from "../../shared/review-history.ts";
 
-/** A file that cannot be read has an empty text, which no format accepts, and a reason. */
+/** A file beyond the limits has an empty text, which no format accepts, and a reason. @throws AccessError */
 async function readRecord(file: string): Promise<{ readonly text: string | null; readonly reason?: string }> {
-  if (!existsSync(file)) return { text: null };
-  return readText(file).then(
-    (text) => ({ text }),
-    (error: unknown) => ({ text: "", reason: describeReadError(error) }),
-  );
+  try {
+    return { text: await readStored(file) };
+  } catch (error) {
+    if (error instanceof LimitError) return { text: "", reason: error.reason };
+    throw error;
+  }
 }
 
 export function reviewHistoryIn(folder: string) {
@@ -75,8 +77,14 @@ export function levelResultsIn(folder: string) {
     return { levels, ...(levelsProblem !== null && { levelsProblem }) };
   };
   return {
-    read: async () => queue.run(async () => update({})),
-    /** @throws LevelsRefused */
+    read: async () =>
+      queue
+        .run(async () => update({}))
+        .catch((error: unknown) => {
+          if (!(error instanceof AccessError)) throw error;
+          return { levels: {}, levelsProblem: `Your levels are not shown, because ${error.message}` };
+        }),
+    /** @throws LevelsRefused, AccessError */
     add: async (added: LevelResults): Promise<void> => void (await queue.run(async () => update(added))),
   };
 }

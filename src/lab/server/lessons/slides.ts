@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { describeReadError, readText } from "../../../platform/files/index.ts";
+import { describeFileError, readText } from "../../../platform/files/index.ts";
 import { HttpError } from "../http.ts";
 
 /**
@@ -16,6 +16,6 @@ export async function readSlides(notebook: string, workFolder?: string): Promise
     .find(existsSync);
   if (file === undefined) return null;
   return readText(file).catch((error: unknown) => {
-    throw new HttpError(500, `${file} cannot be read: ${describeReadError(error)}.`);
+    throw new HttpError(500, `${file} cannot be read: ${describeFileError(error)}.`);
   });
 }

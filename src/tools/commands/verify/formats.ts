@@ -12,10 +12,16 @@ import {
   type WalkPlan,
 } from "../../verify/index.ts";
 import type { MessageSetReport, Report, SavedSearch } from "../../../engine/check/index.ts";
-import { fileLimits, readBytes, writeAtomically, formatMegabytes } from "../../../platform/files/index.ts";
+import {
+  fileLimits,
+  readBytes,
+  writeAtomically,
+  formatMegabytes,
+  describeFileError,
+} from "../../../platform/files/index.ts";
 import { formatData, type ProtocolTypes } from "../../../protocols/core/index.ts";
 import { shellArgument } from "../../../text/index.ts";
-import { cannotBeRead, CliError, describeFileError } from "../../../platform/command/index.ts";
+import { cannotBeRead, CliError } from "../../../platform/command/index.ts";
 import { verifyExitCode } from "../exit-codes.ts";
 import type { Task, Verdict } from "./worker-client.ts";
 import { version } from "../../../platform/runtime/index.ts";

@@ -1,10 +1,9 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { basename, dirname, resolve } from "node:path";
+import { basename } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { ProjectConfigs } from "../../../kernel/project/index.ts";
-import { LocalFiles } from "../../../kernel/service/index.ts";
+import { SourceFiles } from "../../protocol-file/source-files.ts";
 import { badUsage, CliError } from "../../../platform/command/index.ts";
 import { verifyExitCode } from "../exit-codes.ts";
 import { notFoundMessage } from "../../../platform/files/index.ts";
@@ -22,7 +21,8 @@ export async function watchFile(path: string | undefined): Promise<number> {
   }
   if (!existsSync(path)) throw new CliError(notFoundMessage("File", path), verifyExitCode.file);
   const args = process.argv.slice(2).filter((argument) => argument !== "--watch");
-  const saved = createChangeDetector(path);
+  const sources = new SourceFiles(path);
+  const saved = (): boolean => sources.haveChanged();
   const end = new AbortController();
   // Ctrl-C also reaches the child process, which then reports its results so far.
   process.on("SIGINT", () => end.abort());
@@ -31,8 +31,11 @@ export async function watchFile(path: string | undefined): Promise<number> {
     const isDone = run.verdict.then(() => true);
     let isSaved = false;
     // A save cancels the running search, whose verdict would be about old code.
-    while (!isSaved && !end.signal.aborted && !(await Promise.race([isDone, sleep(pollIntervalMs, false)])))
+    while (!isSaved && !end.signal.aborted && !(await Promise.race([isDone, sleep(pollIntervalMs, false)]))) {
+      // A lock may make this run fail, and releasing it changes no timestamp.
+      sources.noteLocks();
       isSaved = saved();
+    }
     if (isSaved) run.stop();
     const verdict = await run.verdict;
     if (isSaved) continue;
@@ -68,16 +71,6 @@ class Run {
     await once(this.#process, "close");
     return text;
   }
-}
-
-/** Returns a function that reports whether the file, or one that it imports, has changed since the previous call. */
-function createChangeDetector(path: string): () => boolean {
-  const file = resolve(path);
-  const folder = dirname(file);
-  const files = new LocalFiles({ folder, settings: new ProjectConfigs().for(folder) });
-  const source = `import ${JSON.stringify(`./${basename(file)}`)};`;
-  files.changesFor(source);
-  return () => files.changesFor(source).length > 0;
 }
 
 /** Clears the screen by scrolling, so that the earlier output stays in the scrollback. */

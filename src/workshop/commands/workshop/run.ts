@@ -4,8 +4,9 @@ import { LabStartError } from "../../../lab/server/http.ts";
 import { SiteError } from "../../../site/index.ts";
 import { startWorkshop, type Workshop } from "../../index.ts";
 import { builtInPlans } from "../../plan-file.ts";
-import { badUsage, CliError, describeFileError, stopOnSignal } from "../../../platform/command/index.ts";
+import { badUsage, CliError, stopOnSignal } from "../../../platform/command/index.ts";
 import { workshopExitCode } from "../exit-codes.ts";
+import { describeFileError } from "../../../platform/files/index.ts";
 
 export interface WorkshopFlags {
   readonly host?: string;

@@ -12,6 +12,8 @@ test.each([
   ["Ctrl-s", { key: "s", ctrlKey: true }],
   ["⌘S of a Mac", { key: "s", metaKey: true }, "Ctrl-s"],
   ["⌥I of a Mac, which writes an accent", { key: "Dead", code: "KeyI", altKey: true }, "Alt-i"],
+  ["⌘. of a Mac", { key: ".", code: "Period", metaKey: true }, "Ctrl-."],
+  ["⌘. with Russian letters", { key: "ю", code: "Period", metaKey: true }, "Ctrl-."],
   ["a key with Marathi letters", { key: "ि", code: "KeyF" }, "f"],
   ["Ctrl-_", { key: "_", ctrlKey: true, shiftKey: true }],
 ])("nameOf recognises the key press %s", (title, press, name = title) => {

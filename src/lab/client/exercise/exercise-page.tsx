@@ -20,6 +20,7 @@ import { LostWithPage } from "../ui/work-file.tsx";
 import { number } from "valibot";
 import { storeJson, loadJson } from "../model/browser-store.ts";
 import { useListeners } from "../ui/hooks.ts";
+import { keyName } from "../ui/key-names.ts";
 
 interface Opened extends NextLinks {
   readonly exercise: Exercise;
@@ -79,7 +80,6 @@ function OpenExercise({ exercise, ...others }: Opened) {
 }
 
 const isNarrow = (): boolean => matchMedia("(max-width: 62rem)").matches;
-const isMac = navigator.platform.startsWith("Mac");
 
 /**
  * The task on the left, and the editor above the judge's report on the right. While there is a failing run, the task is folded
@@ -119,7 +119,7 @@ function ExerciseView({ model, ...links }: ExerciseProps & NextLinks) {
         )}
         {/* A `disabled` button would lose the focus. */}
         <Button class="strong" onClick={() => isChecking || void model.judge()} aria-disabled={isChecking}>
-          Check <kbd>{isMac ? "⌘" : "Ctrl"} ↵</kbd>
+          Check <kbd>{keyName("Ctrl")} ↵</kbd>
         </Button>
       </Header>
       <main class={isDebugging ? "exercise debugging" : "exercise"}>

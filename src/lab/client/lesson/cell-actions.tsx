@@ -3,6 +3,7 @@ import { isLearnerCell, isEdited, type CellModel, type CodeCellModel, isPending 
 import type { LessonModel } from "../model/lesson.ts";
 import { editCell } from "./commands.ts";
 import { select, showResult } from "./focus.ts";
+import { interruptShortcut, shortcutName } from "../ui/key-names.ts";
 
 export interface LessonProps {
   readonly model: LessonModel;
@@ -107,7 +108,9 @@ export function RunButton({ cell, model, position }: CodeCellProps) {
       onClick={press}
       onMouseDown={isWorking ? keepFocus : undefined}
       aria-label={isWorking ? `Interrupt code cell ${position}` : `Run code cell ${position}`}
-      title={isWorking ? "Interrupt (Alt+I)" : "Run this cell (Ctrl+Enter)"}
+      title={
+        isWorking ? `Interrupt (${interruptShortcut})` : `Run this cell (${shortcutName("Ctrl", "Enter")})`
+      }
     >
       <svg viewBox="0 0 16 16" aria-hidden="true">
         <path d={isWorking ? "M3.5 3.5h9v9h-9z" : "M4.5 2.8v10.4L13 8z"} />

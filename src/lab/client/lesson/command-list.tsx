@@ -2,11 +2,12 @@ import type { Signal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { lessonCommands, type CommandContext } from "./commands.ts";
 import { Button } from "../ui/controls.tsx";
-import { focusOf, isComposing, isKeyOfControl, isText, KeySequence, nameOf } from "./keys.ts";
+import { focusOf, isComposing, isKeyOfControl, isText, KeySequence, nameOf, isOptionAccent } from "./keys.ts";
 import { headerHeight } from "../ui/reading-position.ts";
 import { bufferKey, bufferPaste, focusedCell } from "./focus.ts";
 import { useListeners } from "../ui/hooks.ts";
 import { isTermExplained } from "./terms.ts";
+import { isMac, keyName } from "../ui/key-names.ts";
 
 /** The dialog that lists the keyboard shortcuts. */
 export function CommandList({ isOpen }: { readonly isOpen: Signal<boolean> }) {
@@ -32,7 +33,7 @@ function OpenList({ close }: { readonly close: () => void }) {
       </header>
       <p>
         Press <kbd>Esc</kbd> to leave a cell’s editor. Single letters then act as commands on the selected
-        cell, until you press <kbd>Enter</kbd> to edit it again.
+        cell, until you press <kbd>{keyName("Enter")}</kbd> to edit it again.
       </p>
       <p>
         It is safe to experiment. <em>Interrupt</em> stops a cell and keeps all variables.{" "}
@@ -60,25 +61,24 @@ function OpenList({ close }: { readonly close: () => void }) {
   );
 }
 
-const isMac = navigator.platform.startsWith("Mac");
-
 const names: Readonly<Record<string, string>> = {
   ArrowDown: "↓",
   ArrowUp: "↑",
   Escape: "Esc",
-  Ctrl: isMac ? "⌘" : "Ctrl",
-  Alt: isMac ? "⌥" : "Alt",
 };
+
+/** On a Mac, ⌥ with a letter types a character or an accent, so such a shortcut may leave that in the editor. */
+const isAdvertised = (sequence: string): boolean => !(isMac && /^Alt-.$/.test(sequence));
 
 /** Renders a command's alternative shortcuts. */
 function KeyText({ keys }: { readonly keys: readonly string[] }) {
   return (
     <>
-      {keys.map((sequence, index) => (
+      {keys.filter(isAdvertised).map((sequence, index) => (
         <span key={sequence}>
           {index > 0 && " or "}
           {partsOf(sequence).map((part, position) => (
-            <kbd key={`${position}${part}`}>{names[part] ?? part}</kbd>
+            <kbd key={`${position}${part}`}>{names[part] ?? keyName(part)}</kbd>
           ))}
         </span>
       ))}
@@ -109,7 +109,9 @@ export function useCommands({
       const press = (event: KeyboardEvent): void => {
         const { target, key } = event;
         const focus = focusOf(target);
-        if (isComposing(event) || key === "Shift") return;
+        // ⌥I on a Mac starts an accent, and counts as a shortcut only while there is something to interrupt.
+        const isTyping = isOptionAccent(event) ? model.runner.status.peek() !== "busy" : isComposing(event);
+        if (isTyping || key === "Shift") return;
         if (bufferKey(event)) return consume(event);
         if (isKeyOfControl(event)) return;
         if (key === "Escape" && (hasPopup(target) || isTermExplained())) return;

@@ -16,6 +16,7 @@ import {
   stepThroughRun,
   focusEditor,
 } from "./focus.ts";
+import { shortcutName } from "../ui/key-names.ts";
 
 /** The state that a keyboard command acts on. */
 export interface CommandContext {
@@ -82,7 +83,7 @@ const running: readonly LessonCommand[] = [
     }),
   },
   {
-    keys: ["Alt-i", "i i"],
+    keys: ["Alt-i", "Ctrl-.", "i i"],
     description: "Interrupt the running cell",
     where: anywhere,
     run: ({ model }) => void model.runner.interrupt(),
@@ -126,7 +127,7 @@ const moving: readonly LessonCommand[] = [
   ),
   {
     keys: ["Ctrl-f", "f"],
-    description: "Find in the lesson (press Ctrl+F again for the browser’s search)",
+    description: `Find in the lesson (press ${shortcutName("Ctrl", "F")} again for the browser’s search)`,
     where: ["editor", "cell", "page"],
     run: ({ find }) => find.open(),
   },

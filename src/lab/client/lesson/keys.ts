@@ -17,9 +17,9 @@ export function nameOf({ key, code, ctrlKey, metaKey, altKey, shiftKey }: Press)
   return [...modifiers, name].join("-");
 }
 
-/** Falls back to the key's Latin letter on non-Latin layouts, and when Alt produces a special character. */
+/** Falls back to the key's Latin letter or full stop on non-Latin layouts, and when Alt produces a special character. */
 function characterOf(key: string, code: string, isAlt: boolean): string {
-  const letter = /^Key([A-Z])$/.exec(code)?.[1];
+  const letter = code === "Period" ? "." : /^Key([A-Z])$/.exec(code)?.[1];
   const isLatin = key.length > 1 || /^[ -~]$/.test(key);
   return letter !== undefined && (isAlt || !isLatin) ? letter : key;
 }
@@ -30,6 +30,10 @@ function characterOf(key: string, code: string, isAlt: boolean): string {
  */
 export const isComposing = (event: { readonly isComposing: boolean; readonly keyCode: number }): boolean =>
   event.isComposing || event.keyCode === 229;
+
+/** Whether this is one of a Mac's dead keys, such as ⌥I. In an editor they have the key code 229 too. */
+export const isOptionAccent = (event: Pick<KeyboardEvent, "key" | "altKey" | "isComposing">): boolean =>
+  event.key === "Dead" && event.altKey && !event.isComposing;
 
 /** Recognises commands of two keys, such as `d d`. */
 export class KeySequence {

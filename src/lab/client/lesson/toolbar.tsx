@@ -10,6 +10,7 @@ import { Button } from "../ui/controls.tsx";
 import { latestCopy } from "../../shared/work-file.ts";
 import { earlierCopyUrl } from "../address.ts";
 import { useListeners } from "../ui/hooks.ts";
+import { interruptShortcut } from "../ui/key-names.ts";
 
 interface Props {
   readonly model: LessonModel;
@@ -69,7 +70,7 @@ export function Interrupt({ model: { runner } }: LessonProps) {
       aria-disabled={!isBusy}
       onMouseDown={keepFocus}
       onClick={() => isBusy && void runner.interrupt()}
-      title="Alt+I, from anywhere"
+      title={`From anywhere: ${interruptShortcut}`}
     >
       {translate("Interrupt")}
     </Button>

@@ -1,5 +1,6 @@
 import { batch, signal, type Signal } from "@preact/signals";
 import { emptyCell, isLearnerCell, isEdited, newCell, type CellModel } from "./cell.ts";
+import { shortcutName } from "../ui/key-names.ts";
 
 /** The cell list before an edit, and the previous text of each cell that the edit changed. */
 export interface Snapshot {
@@ -128,7 +129,10 @@ export class CellEdits {
 
   undo(): void {
     const before = this.#past.at(-1);
-    if (!before) return this.#notify("Nothing to undo. To undo typing, press Ctrl+Z inside the cell.");
+    if (!before)
+      return this.#notify(
+        `Nothing to undo. To undo typing, press ${shortcutName("Ctrl", "Z")} inside the cell.`,
+      );
     this.#past = this.#past.slice(0, -1);
     this.#future = [...this.#future, this.#restore(before)];
     this.#changed(this.#past);

@@ -5,12 +5,11 @@ import { homedir } from "node:os";
 import { delimiter, dirname, extname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { makeFolder } from "../../platform/files/disk.ts";
-import { LimitError } from "../../platform/files/limits.ts";
 import { readJsonText } from "../../platform/files/read.ts";
 import { stableNodePath } from "../../platform/runtime/stable-node.ts";
 import { typesVariable, type TypesMode } from "../service/types-mode.ts";
 import { KernelNotFoundError } from "./errors.ts";
-import { isNotFound } from "../../platform/files/index.ts";
+import { isNotFound } from "../../platform/files/limits.ts";
 
 /** A kernelspec: the contents of a `kernel.json`. */
 export interface KernelSpec {

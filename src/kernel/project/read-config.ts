@@ -1,5 +1,4 @@
 // Loaded lazily, when a folder has a tsconfig.json.
-import { statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import {
   createFilesMatcher,
@@ -9,16 +8,15 @@ import {
   type TsConfigResult,
 } from "get-tsconfig";
 import { fileLimits } from "../../platform/files/limits.ts";
-import { checkFileSize } from "../../platform/files/read-sync.ts";
+import { readBytesSync } from "../../platform/files/read-sync.ts";
 import { ownPackage, packageName } from "./packages.ts";
 import { formatList, pluralise } from "../../text/index.ts";
-import { describeFileError, retryWhileLockedSync } from "../../platform/files/access.ts";
+import { describeFileError } from "../../platform/files/access.ts";
 
 /** Reads the tsconfig.json that applies to the files of a folder. */
 export function readConfig(path: string, folder: string): ProjectConfig {
   try {
-    checkFileSize(path, statSync(path), fileLimits.text);
-    const config = retryWhileLockedSync(() => parseTsconfig(path));
+    const config = parseChecked(path);
     const chosen = findReferencedProject(join(folder, "cell.tsx"), { path, config }) ?? { path, config };
     const match = createPathsMatcher(chosen);
     return {
@@ -34,6 +32,12 @@ export function readConfig(path: string, folder: string): ProjectConfig {
   }
 }
 
+/** The library has no size limit, does not wait for a lock, and does not say why it cannot read a file. */
+function parseChecked(path: string): TsConfigResult["config"] {
+  readBytesSync(path, fileLimits.text);
+  return parseTsconfig(path);
+}
+
 /**
  * For a solution-style tsconfig.json, which has only `references`, picks the referenced project that includes the file,
  * or else the first one.
@@ -43,8 +47,7 @@ function findReferencedProject(file: string, { path, config }: TsConfigResult): 
   const others = config.references.map((reference) => {
     const target = resolve(dirname(path), reference.path);
     const other = target.endsWith(".json") ? target : join(target, "tsconfig.json");
-    checkFileSize(other, statSync(other), fileLimits.text);
-    return { path: other, config: parseTsconfig(other) };
+    return { path: other, config: parseChecked(other) };
   });
   return others.find((other) => createFilesMatcher(other)(file) !== undefined) ?? others[0];
 }

@@ -5,11 +5,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import envPaths from "env-paths";
 import { readModule } from "../../platform/files/read-sync.ts";
 import { makeFolder, writeAtomically } from "../../platform/files/disk.ts";
-import { fileLimits, tooLarge } from "../../platform/files/limits.ts";
+import { fileLimits, tooLarge, isNotFound } from "../../platform/files/limits.ts";
 import { staticSpecifiers } from "../language/declarations.ts";
 import { connectionProblem, RemoteError, offlineError, isRemote } from "./specifier.ts";
 import { parse, type Lang } from "../language/parse.ts";
-import { AccessError, isNotFound } from "../../platform/files/index.ts";
+import { AccessError } from "../../platform/files/access.ts";
 
 /** A module that was fetched from a URL. */
 export interface FetchedModule {

@@ -114,6 +114,10 @@ async function readWork(folders: WorkFolders): Promise<WorkOnDisk> {
   return { work, problems };
 }
 
+/** The files that an export reads. */
+export const listWorkFiles = async (folders: WorkFolders): Promise<readonly string[]> =>
+  (await listWorkPaths(folders)).map((path) => diskPath(path, folders));
+
 async function listWorkPaths({ work, exercises }: WorkFolders): Promise<readonly string[]> {
   const paths = (await listFolder(work)).map((name) => (name.endsWith(".ipynb") ? `lessons/${name}` : name));
   for (const folder of ["backups", "failures", "notebooks"])

@@ -21,4 +21,5 @@ export {
   type Shard,
 } from "./arguments.ts";
 export { requireHtmlExtension, requireWritable, writeOutputFile } from "./output-files.ts";
+export { rejectOverwriting } from "./overwriting.ts";
 export { ProgressLine, stopOnSignal } from "./terminal.ts";

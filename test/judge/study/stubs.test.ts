@@ -67,3 +67,9 @@ it("hintsIn unwraps paragraphs, but not lists or code", () => {
   const [hint] = hintsIn(`<details><summary>Hint</summary>\n${text}\n</details>`);
   expect(hint?.text).toBe(text.replace("at\n", "at "));
 });
+
+it("layOut keeps the package.json of the learner's own project", async () => {
+  await writeFile(join(folder, "package.json"), `{ "name": "mine" }`);
+  await layOut("quorum", folder);
+  expect(await text("package.json")).toBe(`{ "name": "mine" }`);
+});

@@ -1,4 +1,6 @@
+import { globSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { formatHistory } from "../../../engine/history/index.ts";
 import { runWithFaults, type ClusterRun } from "../../run.ts";
 import { NodeFailed, SystemMissing, type Target } from "../../target.ts";
@@ -9,15 +11,31 @@ import {
   requireWritable,
   writeOutputFile,
   ProgressLine,
+  rejectOverwriting,
 } from "../../../platform/command/index.ts";
 import { clusterExitCode } from "../exit-codes.ts";
-import { type ClusterFlags, resolveConfig, type ClusterConfig } from "./config.ts";
+import { type ClusterFlags, resolveConfig, type ClusterConfig, resolveSource } from "./config.ts";
 import { reportHtml, whyUntested, verdictText } from "./report.ts";
+import { withImportedFiles } from "../../../tools/protocol-file/imported-files.ts";
+
+/** The user's files that the nodes load. */
+async function filesOf(protocolPath: string | undefined): Promise<readonly string[]> {
+  const source = await resolveSource(protocolPath);
+  if (source.kind === "course") return [];
+  if (source.kind === "file") return withImportedFiles(source.path);
+  const names = globSync(["*.ts", "*/*.ts"], { cwd: source.folder });
+  return withImportedFiles(...names.map((name) => join(source.folder, name)));
+}
 
 /** Runs a cluster, prints the result, and returns the exit code. */
 export async function runCluster(protocolPath: string | undefined, flags: ClusterFlags): Promise<number> {
   const { history, html } = flags;
   requireHtmlExtension("--html", html);
+  const outputs = [
+    { name: "--html", path: html },
+    { name: "--history", path: history },
+  ];
+  await rejectOverwriting(outputs, async () => filesOf(protocolPath));
   await requireWritable([html, history], clusterExitCode.file);
   const config = await resolveConfig(protocolPath, flags).catch(rethrowExplained);
   const stop = new AbortController();

@@ -16,11 +16,13 @@ import {
   requireHtmlExtension,
   requireWritable,
   writeOutputFile,
+  rejectOverwriting,
 } from "../../../platform/command/index.ts";
 import { experimentExitCode } from "../exit-codes.ts";
 import { figureCell, markdownCell, reportPage } from "../../../tools/commands/report-page.ts";
 import { CacheError } from "./cache.ts";
 import { comparisonTables, type ComparisonReport, formatEstimate, formatNumber } from "./comparison.ts";
+import { withImportedFiles } from "../../../tools/protocol-file/imported-files.ts";
 
 export interface OutputFlags {
   readonly format?: "json" | "csv";
@@ -41,7 +43,7 @@ export async function writeResults(
 ): Promise<void> {
   const formatted = (name: "json" | "csv"): string =>
     name === "csv" ? formatCsv(sweep, units === true) : formatJson(sweep);
-  if (out !== undefined) await write(out, formatted(format ?? (extname(out) === ".csv" ? "csv" : "json")));
+  if (out !== undefined) await write(out, formatted(formatOf(out, format)));
   if (out === undefined && format !== undefined) {
     process.stdout.write(formatted(format));
   } else {
@@ -55,9 +57,27 @@ export async function writeResults(
 const write = (file: string, text: string): Promise<void> =>
   writeOutputFile(file, text, experimentExitCode.file);
 
-/** Checks that the output files are writable before a long sweep begins. */
-export async function requireOutput({ out, figure }: OutputFlags): Promise<void> {
+const formatOf = (out: string, format: OutputFlags["format"]): "json" | "csv" =>
+  format ?? (extname(out) === ".csv" ? "csv" : "json");
+
+/**
+ * Checks the output files before a long sweep begins.
+ *
+ * @param results the JSON results that the command reads.
+ * @param module the experiment's file, if one is run.
+ */
+export async function requireOutput(
+  { out, format, figure }: OutputFlags,
+  results: readonly (string | undefined)[],
+  module?: string,
+): Promise<void> {
   requireHtmlExtension("--figure", figure);
+  const isResult = out !== undefined && formatOf(out, format) === "json";
+  const outputs = [
+    { name: "--out", path: out, mayReplace: isResult ? results : [] },
+    { name: "--figure", path: figure },
+  ];
+  await rejectOverwriting(outputs, async () => [...results, ...(await withImportedFiles(module))]);
   await requireWritable([out, figure], experimentExitCode.file);
 }
 

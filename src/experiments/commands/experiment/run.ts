@@ -46,7 +46,6 @@ export interface ExperimentFlags extends OutputFlags {
 export async function runExperiment(nameOrPath: string | undefined, flags: ExperimentFlags): Promise<number> {
   if (nameOrPath === undefined) return list(flags);
   const { compareTarget, precision, ...task } = await asCliError(async () => planTask(nameOrPath, flags));
-  await requireOutput(flags);
   const comparisonOf = (sweep: Sweep): ComparisonReport | null =>
     compareTarget === null ? null : compareWith(sweep, compareTarget);
   const comparesDesigns = compareTarget?.kind === "designs";
@@ -97,6 +96,7 @@ interface Task extends SweepTask {
 
 async function planTask(nameOrPath: string, flags: ExperimentFlags): Promise<Task> {
   const file = resolveExperiment(nameOrPath);
+  await requireOutput(flags, [flags.baseline], file);
   const experiment = await load(file);
   const { seeds, firstSeed, shard, precision } = flags;
   if (shard !== undefined && (precision ?? flags.compare ?? flags.baseline) !== undefined)
@@ -180,8 +180,9 @@ function resumeAdvice({ cacheFolder }: SweepTask): string {
 
 /** `paxoslab experiment merge`. Resolves with the exit code. */
 export async function mergeFiles(files: readonly string[], flags: OutputFlags): Promise<number> {
-  await requireOutput(flags);
-  const shards = await Promise.all((await expandPatterns(files)).map(readSweep));
+  const paths = await expandPatterns(files);
+  await requireOutput(flags, paths);
+  const shards = await Promise.all(paths.map(readSweep));
   const sweep = await asCliError(async () => mergeShards(shards));
   await writeResults(sweep, flags);
   printFailures(sweep, sweep.experiment);

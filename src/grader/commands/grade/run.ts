@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, globSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import {
   comparedWith,
@@ -25,9 +25,17 @@ import {
   type Isolation,
   type Limits,
   type RosteredReport,
+  findSubmissions,
 } from "../../index.ts";
 import { givenTexts } from "../../../judge/study/reference-solutions.ts";
-import { badUsage, CliError, cannotBeWritten, warn, ProgressLine } from "../../../platform/command/index.ts";
+import {
+  badUsage,
+  CliError,
+  cannotBeWritten,
+  warn,
+  ProgressLine,
+  rejectOverwriting,
+} from "../../../platform/command/index.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 import {
   withCourseRules,
@@ -48,7 +56,7 @@ import {
 import { defaultExercises, namedExercises } from "./exercises.ts";
 import { onPlatform } from "./platform-rules.ts";
 import { readMerged, readReport } from "./stored-reports.ts";
-import { basename, dirname } from "node:path";
+import { basename, dirname, join } from "node:path";
 import {
   makeFolder,
   retryWhileLocked,
@@ -70,6 +78,7 @@ export async function grade(paths: readonly string[], flags: GradeFlags): Promis
   const earlier = flags.compare === undefined ? null : await readReport(flags.compare);
   const wanted = { slugs: exercises, isSingle: isSingle(flags) };
   const students = flags.from === true ? [] : await listStudents(paths, wanted).catch(asMissingPath);
+  await protectInputs(paths, flags, wanted);
   if (course !== null && flags.from !== true) rejectUnknownStudents(course, students, members ?? []);
   // A single submission is quick to judge again, so it needs no verdict file.
   const verdicts = students.flat().length > 1 ? verdictPathFor(paths, flags) : null;
@@ -107,6 +116,30 @@ export async function grade(paths: readonly string[], flags: GradeFlags): Promis
     await retryWhileLocked(() => rm(verdicts, { force: true }));
   return code;
 }
+
+/** The report may be written into a folder of submissions, but not over one of them. */
+async function protectInputs(
+  paths: readonly string[],
+  flags: GradeFlags,
+  wanted: Parameters<typeof findSubmissions>[1],
+): Promise<void> {
+  const { out, format, from, compare, course, roster } = flags;
+  const reports = [compare, ...(from === true ? paths : [])];
+  const output = { name: "--out", path: out, mayReplace: format === "json" ? reports : [] };
+  await rejectOverwriting([output], async () => {
+    const submissions = from === true ? [] : (await findSubmissions(paths, wanted)).submissions;
+    const handedIn = submissions.flatMap(({ parts }) => parts.flatMap(({ path }) => handedInFiles(path)));
+    return [...paths, compare, course, roster, ...handedIn];
+  });
+}
+
+/** Reports that an earlier run has left in a student's folder may be replaced, so only programs and notebooks count. */
+const handedInFiles = (path: string): readonly string[] => [
+  path,
+  ...globSync("**/*.{ts,mts,js,mjs,ipynb}", { cwd: path, exclude: ["**/node_modules"] }).map((name) =>
+    join(path, name),
+  ),
+];
 
 const rowsOf = ({ work, rows }: RosteredReport): ReadonlyMap<string, readonly Member[]> =>
   new Map(

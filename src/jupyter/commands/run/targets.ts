@@ -1,11 +1,11 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
-import { access, constants, realpath } from "node:fs/promises";
+import { access, constants } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { makeFolder, describeFileError } from "../../../platform/files/index.ts";
 import type { Parameter, OtherLanguage } from "../../../kernel/ipynb/index.ts";
 import { formerNames } from "../../../lab/shared/former-names.ts";
-import { expandPatterns, badUsage, CliError } from "../../../platform/command/index.ts";
+import { expandPatterns, badUsage, CliError, rejectOverwriting } from "../../../platform/command/index.ts";
 import { runExitCode } from "../exit-codes.ts";
 
 export interface RunFlags {
@@ -41,7 +41,15 @@ export async function planTargets(files: readonly string[], flags: RunFlags): Pr
   }
   const sources = [...new Map(files.map((file) => [resolve(file), file])).values()];
   const jobs = sources.map((source) => jobFor(source, flags));
-  await rejectOverwriting(jobs, flags);
+  const outputs = jobs.flatMap(({ source: name, notebook, page }) => [
+    { name, path: notebook, mayReplace: flags.inPlace ? [name] : [] },
+    { name, path: page },
+  ]);
+  await rejectOverwriting(
+    outputs,
+    () => sources,
+    "Choose another --out folder, or use --in-place to update each notebook.",
+  );
   if (flags.out !== undefined) await requireFolder(flags.out);
   return jobs;
 }
@@ -67,39 +75,6 @@ function jobFor(source: string, flags: RunFlags): Job {
     ...(flags.execute && { notebook }),
     page: join(folder, `${basename(source, ".ipynb")}.html`),
   };
-}
-
-async function rejectOverwriting(jobs: readonly Job[], { inPlace }: RunFlags): Promise<void> {
-  const sources = new Map<string, string>();
-  for (const { source } of jobs) sources.set(await realPathOf(source), source);
-  const targets = new Map<string, string>();
-  for (const { source, notebook, page } of jobs) {
-    for (const target of [notebook, page].filter((path) => path !== undefined)) {
-      const path = await realPathOf(target);
-      const other = targets.get(path);
-      if (other !== undefined) {
-        throw badUsage(
-          `${other} and ${source} would both be written to ${target}; run them with different --out folders.`,
-        );
-      }
-      targets.set(path, source);
-      if (sources.has(path) && !(inPlace && target === notebook)) {
-        throw badUsage(
-          `${target} is one of the input notebooks. Choose another --out folder, or use --in-place to overwrite it.`,
-        );
-      }
-    }
-  }
-}
-
-/** Resolves symbolic links as far as the path exists, so that two names for one file compare equal. */
-async function realPathOf(path: string): Promise<string> {
-  try {
-    return await realpath(path);
-  } catch {
-    const parent = dirname(resolve(path));
-    return parent === resolve(path) ? parent : join(await realPathOf(parent), basename(path));
-  }
 }
 
 /** The notebooks to run: expands patterns and folders. */

@@ -4,13 +4,17 @@ import { formatCount } from "../../../text/index.ts";
 import * as folders from "../../server/work-folder.ts";
 import { exercisesHere, migrateSolutions } from "../../../judge/study/index.ts";
 import { defaultWorkFolder } from "../../../judge/study/folders.ts";
-import { cannotBeRead, CliError } from "../../../platform/command/index.ts";
+import { cannotBeRead, CliError, rejectOverwriting } from "../../../platform/command/index.ts";
 import { workExitCode } from "../exit-codes.ts";
 
 /** @throws CliError */
 export async function saveWork(file: string, folder = defaultWorkFolder()): Promise<void> {
   await orCliError(async () => {
-    const { text, count, problems } = await folders.saveWork(await foldersWith(folder));
+    const source = await foldersWith(folder);
+    await rejectOverwriting([{ name: "the work file", path: file }], async () =>
+      folders.listWorkFiles(source),
+    );
+    const { text, count, problems } = await folders.saveWork(source);
     await writeAtomically(resolve(file), text);
     console.log(`Saved ${formatCount(count, "file")} to ${file}.`);
     printProblems(problems);
@@ -47,6 +51,7 @@ async function orCliError<T>(task: () => Promise<T>): Promise<T> {
   try {
     return await task();
   } catch (error) {
+    if (error instanceof CliError) throw error;
     throw new CliError((error as Error).message, workExitCode.file, { cause: error });
   }
 }

@@ -30,10 +30,17 @@ import {
   type LinearizabilityOptions,
 } from "../../../protocols/properties/index.ts";
 import { FileError, importFile } from "../../protocol-file/import.ts";
-import { badUsage, cannotBeRead, cannotBeWritten, CliError } from "../../../platform/command/index.ts";
+import {
+  badUsage,
+  cannotBeRead,
+  cannotBeWritten,
+  CliError,
+  rejectOverwriting,
+} from "../../../platform/command/index.ts";
 import { historyExitCode } from "../exit-codes.ts";
 import { figureCell, reportPage } from "../report-page.ts";
 import { formatCount, findConflictMarker } from "../../../text/index.ts";
+import { withImportedFiles } from "../../protocol-file/imported-files.ts";
 
 export interface HistoryFlags {
   /** A file that exports a custom specification. */
@@ -48,6 +55,10 @@ export interface HistoryFlags {
 /** Checks a history, prints the verdict with any counterexample, and returns the exit code. */
 export async function judgeHistory(file: string, flags: HistoryFlags): Promise<number> {
   const { spec, maxSeconds, html } = flags;
+  await rejectOverwriting([{ name: "--html", path: html }], async () => [
+    file,
+    ...(await withImportedFiles(spec)),
+  ]);
   const own = spec === undefined ? undefined : await loadSpecification(spec);
   const recorded = await load(file, own);
   const options = limits(maxSeconds);

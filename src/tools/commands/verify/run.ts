@@ -10,10 +10,12 @@ import {
   requireWritable,
   writeOutputFile,
   ProgressLine,
+  rejectOverwriting,
 } from "../../../platform/command/index.ts";
 import { verifyExitCode } from "../exit-codes.ts";
 import type { TypeDiagnostic } from "../../protocol-file/type-errors.ts";
 import { runInWorker, type Method, type Task, type Verdict } from "./worker-client.ts";
+import { withImportedFiles } from "../../protocol-file/imported-files.ts";
 
 /** The methods that end in a verdict. */
 type VerdictMethod = Exclude<Method["kind"], "explore" | "share of walks">;
@@ -62,7 +64,7 @@ export async function verify(nameOrPath: string | undefined, flags: VerifyFlags)
     process.stdout.write(listing());
     return verifyExitCode.ok;
   }
-  await requireWritable([flags.save, flags.saveSearch, flags.test, flags.html], verifyExitCode.file);
+  await requireOutputs(subject, flags);
   const { stepSeconds, test } = flags;
   const [minimise, html] = [flags.minimise === true, flags.html !== undefined];
   const task = {
@@ -104,6 +106,20 @@ export async function verify(nameOrPath: string | undefined, flags: VerifyFlags)
     );
   }
   return wasInterrupted ? verifyExitCode.interrupted : exitCodes[verdict.outcome];
+}
+
+async function requireOutputs(subject: Task["subject"], flags: VerifyFlags): Promise<void> {
+  const { save, saveSearch, test, html, explore, replay, resume } = flags;
+  const outputs = [
+    { name: "--save", path: save, mayReplace: [replay] },
+    { name: "--save-search", path: saveSearch, mayReplace: [resume] },
+    { name: "--test", path: test },
+    { name: "--html", path: html },
+    { name: "--explore", path: explore === true ? undefined : explore },
+  ];
+  const model = subject.kind === "file" ? subject.path : undefined;
+  await rejectOverwriting(outputs, async () => [replay, resume, ...(await withImportedFiles(model))]);
+  await requireWritable([save, saveSearch, test, html], verifyExitCode.file);
 }
 
 const exitCodes: Readonly<Record<Verdict["outcome"], number>> = {

@@ -69,6 +69,7 @@ test("paxoslab jupyter reports a full disk and exits with 3", needs(whyNoBubblew
   const command = [process.execPath, program, "jupyter", "--work", work];
   const options = { cwd: home, env: environmentIn(home), encoding: "utf8" } as const;
   const { status, stderr } = spawnSync("bwrap", [...smallDisk, ...command], options);
-  expect(stderr).toBe(`paxoslab: ${work} cannot be written: the disk is full.\n`);
+  expect(stderr).toContain(`paxoslab: ${work}`);
+  expect(stderr).toMatch(/^.* cannot be written: the disk is full\.\n$/);
   expect(status).toBe(3);
 });

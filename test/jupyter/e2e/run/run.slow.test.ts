@@ -156,7 +156,7 @@ describe("the input notebooks of paxoslab run", () => {
       const run = await paxoslab("run", copy, "--out", out);
       expect(run.code).toBe(2);
       expect(run.stderr).toContain(
-        "imports.ipynb is one of the input notebooks. Choose another --out folder, or use --in-place",
+        "imports.ipynb is one of the inputs, and would be overwritten. Choose another --out folder, or use --in-place",
       );
     }
     expect(await readFile(copy, "utf8")).toBe(await readFile(imports, "utf8"));

@@ -7,7 +7,7 @@ import { writePages } from "../../src/grader/commands/grade/deliver.ts";
 import { entriesOfZip } from "../../src/grader/intake/archives.ts";
 import { SaveWatcher } from "../../src/judge/commands/learn/save-watcher.ts";
 import { failureFile } from "../../src/judge/study/failure-files.ts";
-import { noteProgress, readProgress } from "../../src/judge/study/progress.ts";
+import { noteProgress, readProgress, readProgressOrExplain } from "../../src/judge/study/progress.ts";
 import { withSavedFailures } from "../../src/judge/study/saved-failures.ts";
 import { layOut, updateUntouched } from "../../src/judge/study/stubs.ts";
 import { ProjectConfigs } from "../../src/kernel/project/index.ts";
@@ -71,7 +71,7 @@ describe("a locked file", { ...needsLocks, concurrent: true, timeout: 60_000 }, 
     const saved = await noteProgress("quorum", (before) => ({ ...before, attempts: 3 }), file);
     const problems: string[] = [];
     await leavesAlone(file, async () => {
-      await readProgress(file, (problem) => void problems.push(problem));
+      await readProgressOrExplain(file, (problem) => void problems.push(problem));
       await expect(noteProgress("acceptor", (before) => before, file)).rejects.toThrow(lockReason);
     });
     expect(problems).toEqual([reason]);

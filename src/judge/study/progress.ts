@@ -25,10 +25,16 @@ export function progressFile(): string {
   return join(defaultWorkFolder(), "progress.json");
 }
 
-/**
- * The progress to show. If the file cannot be read just now, there is none to show, and `onProblem` is told why.
- */
-export async function readProgress(file: string = progressFile(), onProblem = warn): Promise<Progress> {
+/** The progress to show. If the file cannot be read just now, there is none, and a warning says why. */
+export async function readProgress(file: string = progressFile()): Promise<Progress> {
+  return readProgressOrExplain(file, warn);
+}
+
+/** Like {@link readProgress}, for a caller that shows the warning itself. */
+export async function readProgressOrExplain(
+  file: string,
+  onProblem: (sentence: string) => void,
+): Promise<Progress> {
   return loadProgress(file).catch((error: unknown) => {
     if (!(error instanceof AccessError)) throw error;
     onProblem(`Your progress is not shown, because ${error.message}`);

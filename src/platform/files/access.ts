@@ -39,6 +39,9 @@ export function describeFileError(error: unknown): string {
   const { code, message, syscall } = error as NodeJS.ErrnoException;
   // This happens under `/proc` and similar file systems, and for a missing drive on Windows.
   if (code === "ENOENT" && syscall === "mkdir") return "a folder cannot be created there";
+  // Windows gives the same code for replacing an open file as for missing permissions.
+  if (code === "EPERM" && process.platform === "win32")
+    return "it is in use or protected (EPERM); close the program that has it open, or check its permissions";
   const reason = code !== undefined && Object.hasOwn(reasonsByCode, code) ? reasonsByCode[code] : undefined;
   return reason ?? message;
 }
@@ -52,11 +55,7 @@ const reasonsByCode: Readonly<Record<string, string>> = {
   EEXIST: "a file with that name already exists",
   EACCES: "permission denied (EACCES)",
   EBUSY: inUseReason,
-  // Windows gives the same code for replacing an open file as for missing permissions.
-  EPERM:
-    process.platform === "win32"
-      ? "it is in use or protected (EPERM); close the program that has it open, or check its permissions"
-      : "operation not permitted (EPERM)",
+  EPERM: "operation not permitted (EPERM)",
   EROFS: "the file system is read-only",
   ENOSPC: "the disk is full",
   EDQUOT: "the disk quota is exceeded",

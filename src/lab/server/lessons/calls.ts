@@ -4,7 +4,7 @@ import type { Calls } from "../../host/calls.ts";
 import type { Course } from "../../host/lessons.ts";
 import type { OwnNotebooks } from "./own-notebooks.ts";
 import { catalogue as allExercises } from "../../../judge/core/index.ts";
-import { readProgress } from "../../../judge/study/progress.ts";
+import { readProgressOrExplain } from "../../../judge/study/progress.ts";
 import type { KernelRegistry } from "../kernels/registry.ts";
 import type { Sessions } from "../kernels/routes.ts";
 import { HttpError } from "../http.ts";
@@ -87,7 +87,7 @@ async function listCourse(
   results: Pick<Course, "levels" | "levelsProblem">,
 ): Promise<Course> {
   const unread: { progressProblem?: string } = {};
-  const solved = await readProgress(
+  const solved = await readProgressOrExplain(
     join(disk.folder, "progress.json"),
     (problem) => void (unread.progressProblem = problem),
   );

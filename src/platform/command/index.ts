@@ -5,7 +5,6 @@ export {
   warn,
   badUsage,
   cannotBeWritten,
-  describeFileError,
   report,
   cannotBeRead,
   requireCompleteInstallation,
@@ -22,4 +21,5 @@ export {
   type Shard,
 } from "./arguments.ts";
 export { requireHtmlExtension, requireWritable, writeOutputFile } from "./output-files.ts";
+export { rejectOverwriting } from "./overwriting.ts";
 export { ProgressLine, stopOnSignal } from "./terminal.ts";

@@ -1,4 +1,4 @@
-import { existsSync } from "node:fs";
+import { existsSync, globSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import {
   comparedWith,
@@ -25,15 +25,16 @@ import {
   type Isolation,
   type Limits,
   type RosteredReport,
+  findSubmissions,
 } from "../../index.ts";
 import { givenTexts } from "../../../judge/study/reference-solutions.ts";
 import {
   badUsage,
   CliError,
-  describeFileError,
   cannotBeWritten,
   warn,
   ProgressLine,
+  rejectOverwriting,
 } from "../../../platform/command/index.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 import {
@@ -55,8 +56,13 @@ import {
 import { defaultExercises, namedExercises } from "./exercises.ts";
 import { onPlatform } from "./platform-rules.ts";
 import { readMerged, readReport } from "./stored-reports.ts";
-import { basename, dirname } from "node:path";
-import { makeFolder, retryWhileLocked } from "../../../platform/files/index.ts";
+import { basename, dirname, join } from "node:path";
+import {
+  makeFolder,
+  retryWhileLocked,
+  describeFileError,
+  AccessError,
+} from "../../../platform/files/index.ts";
 import { rm } from "node:fs/promises";
 
 export const sharedSeedText =
@@ -72,6 +78,7 @@ export async function grade(paths: readonly string[], flags: GradeFlags): Promis
   const earlier = flags.compare === undefined ? null : await readReport(flags.compare);
   const wanted = { slugs: exercises, isSingle: isSingle(flags) };
   const students = flags.from === true ? [] : await listStudents(paths, wanted).catch(asMissingPath);
+  await protectInputs(paths, flags, wanted);
   if (course !== null && flags.from !== true) rejectUnknownStudents(course, students, members ?? []);
   // A single submission is quick to judge again, so it needs no verdict file.
   const verdicts = students.flat().length > 1 ? verdictPathFor(paths, flags) : null;
@@ -109,6 +116,30 @@ export async function grade(paths: readonly string[], flags: GradeFlags): Promis
     await retryWhileLocked(() => rm(verdicts, { force: true }));
   return code;
 }
+
+/** The report may be written into a folder of submissions, but not over one of them. */
+async function protectInputs(
+  paths: readonly string[],
+  flags: GradeFlags,
+  wanted: Parameters<typeof findSubmissions>[1],
+): Promise<void> {
+  const { out, format, from, compare, course, roster } = flags;
+  const reports = [compare, ...(from === true ? paths : [])];
+  const output = { name: "--out", path: out, mayReplace: format === "json" ? reports : [] };
+  await rejectOverwriting([output], async () => {
+    const submissions = from === true ? [] : (await findSubmissions(paths, wanted)).submissions;
+    const handedIn = submissions.flatMap(({ parts }) => parts.flatMap(({ path }) => handedInFiles(path)));
+    return [...paths, compare, course, roster, ...handedIn];
+  });
+}
+
+/** Reports that an earlier run has left in a student's folder may be replaced, so only programs and notebooks count. */
+const handedInFiles = (path: string): readonly string[] => [
+  path,
+  ...globSync("**/*.{ts,mts,js,mjs,ipynb}", { cwd: path, exclude: ["**/node_modules"] }).map((name) =>
+    join(path, name),
+  ),
+];
 
 const rowsOf = ({ work, rows }: RosteredReport): ReadonlyMap<string, readonly Member[]> =>
   new Map(
@@ -233,8 +264,9 @@ export async function openVerdictFile(
   if (verdictPath === null) return VerdictFile.open(null);
   try {
     makeFolder(dirname(verdictPath));
-    return await retryWhileLocked(() => VerdictFile.open(verdictPath, others));
+    return await VerdictFile.open(verdictPath, others);
   } catch (error) {
+    if (error instanceof AccessError) throw fileError(error.message, error);
     throw cannotBeWritten(verdictPath, error, gradeExitCode.file);
   }
 }

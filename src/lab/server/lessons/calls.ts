@@ -4,7 +4,7 @@ import type { Calls } from "../../host/calls.ts";
 import type { Course } from "../../host/lessons.ts";
 import type { OwnNotebooks } from "./own-notebooks.ts";
 import { catalogue as allExercises } from "../../../judge/core/index.ts";
-import { readProgress } from "../../../judge/study/progress.ts";
+import { readProgressOrExplain } from "../../../judge/study/progress.ts";
 import type { KernelRegistry } from "../kernels/registry.ts";
 import type { Sessions } from "../kernels/routes.ts";
 import { HttpError } from "../http.ts";
@@ -86,7 +86,11 @@ async function listCourse(
   { catalogue, disk, copies, exercises: folder }: CourseParts,
   results: Pick<Course, "levels" | "levelsProblem">,
 ): Promise<Course> {
-  const solved = await readProgress(join(disk.folder, "progress.json"));
+  const unread: { progressProblem?: string } = {};
+  const solved = await readProgressOrExplain(
+    join(disk.folder, "progress.json"),
+    (problem) => void (unread.progressProblem = problem),
+  );
   const written = await readEditTimes(folder);
   const lessons = (await catalogue.list()).map(async (lesson) => {
     const exercises = exercisesOf(lesson.slug, allExercises, solved, written);
@@ -97,6 +101,7 @@ async function listCourse(
     lessons: await Promise.all(lessons),
     exercises: exercisesOf("", allExercises, solved, written),
     ...results,
+    ...unread,
     workFolder: disk.folder,
   };
 }

@@ -19,7 +19,7 @@ const hasFailed: Test = ({ colaba, dadar, refused, isJammed, isExhausted }) => {
 function wordsFor(kind: Attack["kind"], taps: readonly Tap[]): Omit<BeatWords, "moral" | "onward"> {
   const nodesOf = (action: "crash" | "request") =>
     taps.flat().flatMap((one) => (one.kind === action ? one.node : []));
-  const says = "Here is your rule at work. Go on, try.";
+  const says = "Now attack your own rule. If you can’t break it, it has earned a sandbag.";
   if (kind === "unsafe") {
     const goal = "Get both plans signed.";
     const deadEnd = "Not that way. Your rule has a hole, but you have just closed it.";

@@ -94,6 +94,8 @@ export interface Facts {
   readonly dadar: Proposer;
   /** The attempts in which a proposal that the player delivered has been refused. */
   readonly refused: readonly number[];
+  /** How many questions the player has delivered after their proposer had stopped asking. */
+  readonly lateAnswers: number;
   /** Whether the player has moved, nothing is signed, and whatever is left to tap would be refused. */
   readonly isJammed: () => boolean;
   readonly isExhausted: () => boolean;
@@ -108,6 +110,11 @@ const refusedIn = ({ action, outcome }: Step): number | readonly never[] =>
     ? action.message.attempt
     : [];
 
+const isLateQuestion = ({ action, before }: Step): boolean =>
+  action.kind === "deliver" &&
+  action.message.kind === "question" &&
+  !(before.nodes[action.from]!.state as Proposer).isAsking;
+
 export function factsOf(position: Position): Facts {
   const { model, steps, state } = position;
   const own = steps.slice(model.startAfter?.length);
@@ -121,6 +128,7 @@ export function factsOf(position: Position): Facts {
     colaba: proposerAt(colaba),
     dadar: proposerAt(dadar),
     refused: own.flatMap(refusedIn),
+    lateAnswers: own.filter(isLateQuestion).length,
     isJammed: () => own.length > 0 && signatures.length === 0 && tapsAt(position).every(isRefused),
     isExhausted: () => tapsAt(position).length === 0,
   };

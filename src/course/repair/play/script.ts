@@ -63,7 +63,7 @@ const script: readonly ScriptedRound[] = [
     test: {
       opening: bothBegin,
       goal: "Get both plans signed.",
-      says: "Here is your rule at work. Go on, try.",
+      says: "Now attack your own rule. If you can’t break it, it has earned a sandbag.",
       aim: bothSigned,
       bounces: (facts) => oneSigned(facts) && facts.refused.length > 0,
       turns: [
@@ -136,7 +136,7 @@ const script: readonly ScriptedRound[] = [
     test: {
       opening: [...drainsSigned, [dadar, "question", andheri]],
       goal: "Get both plans signed.",
-      says: "The drains are signed, and Dadar needs one more answer. Go on, try.",
+      says: "Attack your own rule. The drains are signed, and Dadar needs one more answer.",
       aim: bothSigned,
       bounces: signedTwice,
       turns: [
@@ -151,7 +151,7 @@ const script: readonly ScriptedRound[] = [
       verdict: stopped,
       moral: "They go on one contract, so the fund pays once. Asking works… while the answers stay true.",
     },
-    sandbag: "ask, then adopt",
+    sandbag: "ask, adopt",
   },
   {
     before: [
@@ -164,7 +164,7 @@ const script: readonly ScriptedRound[] = [
         result: "An answer went stale.",
         verdict: "You broke it.",
         moral:
-          "A voter said “I have not voted”, and then voted! It should have stayed loyal to whoever had asked it last.",
+          "A voter said “I have not voted”, and then voted! What if it stayed loyal to whoever had asked it last?",
         onward: "Try that",
       },
       {
@@ -178,6 +178,13 @@ const script: readonly ScriptedRound[] = [
         goal: "The pumps are signed. Get the drains signed too.",
         says: "A voter now votes only for whoever asked it last. But one of Colaba’s old questions is still on its way…",
         aim: bothSigned,
+        turns: [
+          {
+            when: (facts) => facts.lateAnswers > 0,
+            says: "Colaba has proposed already, so that answer changes nothing. But now Kurla listens to Colaba!",
+            mood: "glad",
+          },
+        ],
         result: "The old question came last.",
         verdict: "Who is really newer?",
         moral:
@@ -189,7 +196,7 @@ const script: readonly ScriptedRound[] = [
     test: {
       opening: colabaHasAsked,
       goal: "Let Dadar ask. Then get both plans signed.",
-      says: "It worked a minute ago. Go on, try.",
+      says: "Attack your own rule, with the trick that worked a minute ago.",
       aim: bothSigned,
       bounces: (facts) => oneSigned(facts) && facts.refused.length > 0 && facts.dadar.proposed === "pumps",
       turns: [
@@ -212,7 +219,7 @@ const script: readonly ScriptedRound[] = [
       moral:
         "An answer is now a promise to refuse older attempts, and a vote counts as an answer too. I have one trick left.",
     },
-    sandbag: "promise",
+    sandbag: "no late votes",
   },
   {
     before: [
@@ -241,10 +248,10 @@ const script: readonly ScriptedRound[] = [
             goal: "Now get Dadar to propose the pumps.",
           },
         ],
-        result: "#2 would have said drains.",
-        verdict: "So #1 did not win.",
+        result: "In this past, #2 says drains.",
+        verdict: "The real #2 said pumps.",
         moral:
-          "Had #1 won, #2 would have copied it. But #2 said pumps, and its promises have closed #1 for good.",
+          "So this past never happened: had #1 won, #2 would have copied it. And the promises to #2 have closed #1 for good.",
         onward: "Use that",
       },
     ],
@@ -252,7 +259,7 @@ const script: readonly ScriptedRound[] = [
     test: {
       opening: [...colabaRetries, [colaba, "question", bandra]],
       goal: "Get both plans signed.",
-      says: "Colaba has heard “drains” first, as before. Go on, try.",
+      says: "Attack your own rule. Colaba has heard “drains” first, as before.",
       aim: bothSigned,
       bounces: signedTwice,
       turns: [

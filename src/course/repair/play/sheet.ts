@@ -47,6 +47,8 @@ export function underOwnRules(sheet: Sheet, position: Position): Sheet {
       const rival = misled && sheet.columns[attempts.findIndex((one) => one.attempt === misled.attempt)]!;
       return {
         ...box,
+        // An answer that came too late told its proposer nothing, and needs no mark of its own.
+        ...(box.promise?.isCounted === false && { promise: { isCounted: true, reports: null } }),
         state: voted !== -1 || isOpen(voters[row]!) ? ("open" as const) : ("closed" as const),
         ...(rival &&
           signed.length === 2 && {

@@ -17,8 +17,12 @@ export function Shadow({
   const host = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const root = host.current!.attachShadow({ mode: "open" });
-    ignoreSecondClicks(root);
-    return () => render(null, root);
+    const mounted = new AbortController();
+    ignoreSecondClicks(root, mounted.signal);
+    return () => {
+      mounted.abort();
+      render(null, root);
+    };
   }, []);
   useLayoutEffect(() => {
     render(

@@ -25,6 +25,8 @@ export interface CityProps extends Pick<Moment, "headline"> {
   readonly speech: ComponentChildren;
   /** Whether the position is final, so that the fund is frozen if nothing is signed. */
   readonly isFinal: boolean;
+  /** Whether the sheet shows a past that the player has made up. */
+  readonly isSupposed?: boolean;
   /** The names of the player's rules. */
   readonly sandbags: readonly string[];
   readonly sheet: Sheet;
@@ -61,7 +63,11 @@ export function City(props: CityProps) {
           </ol>
         )}
       </div>
-      <Money {...{ signed, isFrozen }} />
+      {props.isSupposed ? (
+        <p class="money supposed">What if? This past is your own invention.</p>
+      ) : (
+        <Money {...{ signed, isFrozen }} />
+      )}
       <div class="floor" ref={floor}>
         <div class="side-by-side">{room && <SheetView {...{ sheet, targets, room }} values={plans} />}</div>
       </div>

@@ -14,7 +14,7 @@ import type { SavedRepair } from "../../shared/level-results.ts";
 import type { LevelProps } from "../board/props.ts";
 import { SheetSvg } from "../player/sheet-svg.tsx";
 import { prefersReducedMotion } from "../stage/motion.ts";
-import { checker } from "./art.ts";
+import { checker, flood } from "./art.ts";
 import { Chamber } from "./chamber.tsx";
 import { Choose } from "./choose.tsx";
 import { Art } from "./city.tsx";
@@ -193,7 +193,6 @@ function SixthQuestion({
 
 function Won({
   lines,
-  states,
   meeting,
   next,
   restart,
@@ -208,7 +207,7 @@ function Won({
       }
       class="finale won"
     >
-      <Score count={states} hasGivenUp />
+      <Art class="flood" svg={flood} />
       <Chamber meeting={meeting}>{chamberQuestion.cards[1].reply}</Chamber>
       <div class="dares" role="group" aria-labelledby="dares">
         <p class="challenge" id="dares">
@@ -223,9 +222,9 @@ function Won({
       <div class="speech">
         <Program lines={lines} isNamed />
         <p class="soft">
-          With your numbered attempts (the <b>unique-ballot rule</b>) and honest answers (the{" "}
-          <b>promise rule</b>), that is the whole protocol. Databases use it to keep their copies in
-          agreement. A search this small is not yet a proof.
+          Each proposer also has its own supply of numbers (the <b>unique-ballot rule</b>), and each voter
+          reports its last vote (the <b>promise rule</b>). That is all of Paxos, with which databases keep
+          their copies in agreement. A search this small is not yet a proof.
         </p>
       </div>
       <p class="outcome choices">

@@ -63,6 +63,7 @@ export function Play({ beat, savedTaps = [], onTaps, hints, dress, onDone }: Pla
       class={`${tone} ${kind}`}
       isDone={state !== "playing"}
       isFinal={state === "over"}
+      isSupposed={beat.hindsight !== undefined && taps.length > 0}
       speech={
         <>
           {narration ?? <Voice {...moment} />}

@@ -58,7 +58,7 @@ test("round 4's question has numbers and the vote that made an answer false, but
   const sheet = finalSheet(briefingOn(tablesBefore(4), end).position, 0, true);
   expect(inWords(sheet)[0]).toEqual([
     "answered, voted for drains",
-    "answered and reported #2, unheard, voted for drains (after answering #2)",
+    "answered, voted for drains (after answering #2)",
     "answered",
   ]);
 });

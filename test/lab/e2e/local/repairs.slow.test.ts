@@ -155,7 +155,7 @@ describeInBrowser("Beat the checker", {}, () => {
     );
     await page.getByRole("link", { name: /^0 · / }).click();
     const win = boxes("B1? K1? K2? A2? B1 K1 K2 A2");
-    await game.press("More than half.", "promise", win[0]!, "Undo", ...win, "Copy");
+    await game.press("More than half.", "no late votes", win[0]!, "Undo", ...win, "Copy");
     await game.see("Copied.");
     const message = await page.evaluate(async () => navigator.clipboard.readText());
     expect(message).toBe(

@@ -37,6 +37,7 @@ const exceptions: Readonly<Record<string, readonly string[]>> = {
     "kernel/worker/display/libraries.ts",
     "platform/runtime/fallback-node.js",
     "platform/runtime/installation.ts",
+    "platform/runtime/stable-node.ts",
     "grader/commands/grade/pack.ts",
     "grader/commands/grade/semester.ts",
     "judge/commands/new/run.ts",

@@ -1,4 +1,4 @@
-import { copyFileSync, existsSync, linkSync, mkdirSync, realpathSync, rmSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { basename, dirname, join, sep } from "node:path";
 import { nodeCache } from "./fallback-node.js";
 
@@ -12,15 +12,11 @@ export function stableNodePath(folder: string, node: string = process.execPath):
   const cache = nodeCache();
   if (!existsSync(cache) || !node.startsWith(realpathSync(cache) + sep)) return withoutVersion(node);
   const copy = join(folder, "bin", basename(node));
+  // A running kernel may be using the old copy. No system lets us overwrite it then, and Windows does not let us remove it.
+  if (existsSync(copy) && readFileSync(copy).equals(readFileSync(node))) return copy;
   mkdirSync(dirname(copy), { recursive: true });
-  // A running kernel may be using the old copy, which can be removed but not overwritten.
   rmSync(copy, { force: true });
-  try {
-    linkSync(node, copy);
-  } catch {
-    // Hard links do not cross file systems.
-    copyFileSync(node, copy);
-  }
+  copyFileSync(node, copy);
   return copy;
 }
 

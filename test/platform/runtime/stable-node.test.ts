@@ -1,4 +1,4 @@
-import { readFileSync, realpathSync, rmSync } from "node:fs";
+import { readFileSync, realpathSync, rmSync, statSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import envPaths from "env-paths";
 import { afterEach, expect, it, vi } from "vitest";
@@ -22,6 +22,17 @@ it("a kernel specification keeps working after the cache with the fallback Node 
   rmSync(cache, { recursive: true });
   expect(second).toBe(first);
   expect(readFileSync(first!, "utf8")).toBe("binary");
+});
+
+it("stableNodePath leaves an identical copy alone, and replaces a different one", () => {
+  const cache = writeFiles(realpathSync(folderOfTest()), { "v24/node": "old", "v26/node": "new" });
+  vi.stubEnv("PAXOSLAB_NODE_CACHE", cache);
+  const spec = folderOfTest();
+  const copy = stableNodePath(spec, join(cache, "v24/node"));
+  utimesSync(copy, 1, 1);
+  stableNodePath(spec, join(cache, "v24/node"));
+  expect(statSync(copy).mtimeMs).toBe(1_000);
+  expect(readFileSync(stableNodePath(spec, join(cache, "v26/node")), "utf8")).toBe("new");
 });
 
 it.each([

@@ -12,7 +12,7 @@ import { addRunCommand } from "../jupyter/commands/run.ts";
 import { addKernelCommand } from "../kernel/commands/kernel.ts";
 import { addLabCommand, addSingleUserCommand } from "../lab/commands/lab.ts";
 import { addWorkCommand } from "../lab/commands/work-file.ts";
-import { describeFileError, report } from "../platform/command/index.ts";
+import { describeFileError, quoteListsAdvice, report } from "../platform/command/index.ts";
 import { version } from "../platform/runtime/index.ts";
 import { addSiteCommand } from "../site/commands/site.ts";
 import { addHistoryCommand } from "../tools/commands/history.ts";
@@ -85,7 +85,10 @@ const loadGraderReader: LoadGraderReader = async () => import("../grader/command
 
 /** Reformats an error from commander, such as `error: unknown option '--htm'`, like our own errors. */
 function asSentence(text: string): string {
-  return text.replace(/^error: /, "paxoslab: ").replace(/\n\(Did you mean (.+)\?\)/, "; did you mean $1?");
+  return text
+    .replace(/^error: /, "paxoslab: ")
+    .replace(/\n\(Did you mean (.+)\?\)/, "; did you mean $1?")
+    .replace(/too many arguments for '(?:experiment|exam|run)'.*/, `$& ${quoteListsAdvice}`);
 }
 
 /** The exit code if standard output cannot be written, as for an unwritable `--out`. */

@@ -1,6 +1,6 @@
 import { InvalidArgumentError, Option, type Command } from "commander";
 import { faultKinds, defaultFaults, type FaultKind, readKinds, systemNames } from "../names.ts";
-import { parseCount, parsePositive } from "../../platform/command/index.ts";
+import { adviceIfSplit, parseCount, parsePositive } from "../../platform/command/index.ts";
 import type { ClusterFlags } from "./cluster/config.ts";
 import { clusterExitCode } from "./exit-codes.ts";
 
@@ -41,7 +41,7 @@ export function addClusterCommand(program: Command): void {
     )
     .option(
       "--nemesis <faults>",
-      `the faults to inject: none, or any of ${faultKinds.join(",")} (default: ${defaultFaults.join(",")})`,
+      `the faults to inject: none, or any of "${faultKinds.join(",")}" (default: ${defaultFaults.join(",")})`,
       parseFaults,
     )
     .option("--seed <n>", "random seed for the faults and the commands", parseCount, 1)
@@ -79,7 +79,7 @@ function parseFaults(text: string): readonly FaultKind[] {
   const unknown = names.find((name) => !(faultKinds as readonly string[]).includes(name));
   if (unknown !== undefined) {
     throw new InvalidArgumentError(
-      `Unknown fault "${unknown}". Use none, or any of ${faultKinds.join(",")}.`,
+      `Unknown fault "${unknown}". Use none, or any of "${faultKinds.join(",")}".${adviceIfSplit(unknown)}`,
     );
   }
   return [...new Set(names as FaultKind[])];

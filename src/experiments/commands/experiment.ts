@@ -64,11 +64,11 @@ function parseSetting(
 ): Readonly<Record<string, readonly string[]>> {
   const [, name, values] = /^([^=]+)=(.*)$/s.exec(text) ?? [];
   if (name === undefined || values === undefined) {
-    throw new InvalidArgumentError("Expected a parameter and its values, for example nodes=3,5.");
+    throw new InvalidArgumentError('Expected a parameter and its values, for example "nodes=3,5".');
   }
   if (Object.hasOwn(before, name)) {
     throw new InvalidArgumentError(
-      `${name} is set twice. List all its values in one option, as in ${name}=1,2.`,
+      `${name} is set twice. List all its values in one option, as in "${name}=1,2".`,
     );
   }
   return { ...before, [name]: values.split(",") };

@@ -1,5 +1,6 @@
 import { InvalidArgumentError, type Command } from "commander";
 import type { QuestionName } from "../exam/index.ts";
+import { adviceIfSplit } from "../../platform/command/index.ts";
 import { formatList } from "../../text/index.ts";
 import type { ExamFlags } from "./exam/run.ts";
 import { examExitCode } from "./exit-codes.ts";
@@ -68,8 +69,12 @@ function parseQuestions(text: string): readonly QuestionName[] {
     .split(",")
     .map((name) => name.trim().toLowerCase())
     .flatMap((name) => (name === "core" ? core : name));
-  if (!asked.every((name) => Object.hasOwn(topics, name)))
-    throw new InvalidArgumentError(`Expected core or some of ${formatList(names)}, separated by commas.`);
+  const unknown = asked.find((name) => !Object.hasOwn(topics, name));
+  if (unknown !== undefined) {
+    throw new InvalidArgumentError(
+      `Expected core or some of ${formatList(names)}, separated by commas.${adviceIfSplit(unknown)}`,
+    );
+  }
   return names.filter((name) => asked.includes(name));
 }
 

@@ -7,7 +7,7 @@ export function addJupyterCommand(program: Command): void {
   program
     .command("jupyter")
     .description("open the course in JupyterLab, which must be installed")
-    .argument("[options...]", "options for JupyterLab, after --, such as -- --no-browser --port 9000")
+    .argument("[options...]", 'options for JupyterLab, after --, such as "--" --no-browser --port 9000')
     .option("--work <folder>", "your work folder, as for paxoslab lab")
     .option("--kernel <name>", "kernel that runs the lessons; tslab is downloaded if needed", "paxoslab")
     .addHelpText("after", jupyterExitCode.inHelp)

@@ -69,7 +69,7 @@ function addParameter(text: string, before: readonly Parameter[] = []): readonly
 
 const parametersHelp = `
 Parameters are set after the cell tagged "parameters", which declares their defaults and types, or before the first cell
-if there is no such cell. A value is parsed as JSON, as in -p 'nodes=["A", "B"]', and otherwise taken as a string.`;
+if there is no such cell. A value is parsed as JSON, as in -p "sizes=[3, 5]", and otherwise taken as a string.`;
 
 const helpText = `
 Nothing is written without --out or --in-place. Later notebooks still run when one fails.

@@ -26,6 +26,12 @@ export function parseJobs(text: string): number {
   return jobs;
 }
 
+/** Unless a list is quoted, PowerShell turns its commas into spaces, or passes its items as separate arguments. */
+export const quoteListsAdvice = 'Put a list in quotes, as in "a,b", because PowerShell otherwise splits it.';
+
+/** A sentence to append to the error about an invalid item of a list, if the item looks like a list that was split. */
+export const adviceIfSplit = (item: string): string => (/\S \S/.test(item) ? ` ${quoteListsAdvice}` : "");
+
 /** One of `count` parts of a job, numbered from 0. */
 export interface Shard {
   readonly index: number;

@@ -19,6 +19,8 @@ export {
   parseJobs,
   parseShard,
   expandPatterns,
+  adviceIfSplit,
+  quoteListsAdvice,
   type Shard,
 } from "./arguments.ts";
 export { requireHtmlExtension, requireWritable, writeOutputFile } from "./output-files.ts";

@@ -86,7 +86,7 @@ describe("paxoslab experiment", () => {
     const { out, err, code } = await run(counted.folder, args);
     expect(out).toBe("base,seed,product,odd,error\n0.2,1,1,,\n0.2,2,,,Error: no luck\n0.2,3,1,,\n");
     expect(err).toContain(
-      "Failed: Error: no luck\n    to reproduce: paxoslab experiment counted.ts --set base=0.2 --seeds 1 --first-seed 2\n",
+      'Failed: Error: no luck\n    to reproduce: paxoslab experiment counted.ts --set "base=0.2" --seeds 1 --first-seed 2\n',
     );
     expect(err).toContain("noise");
     expect(code).toBe(1);

@@ -3,7 +3,7 @@ import { basename, join } from "node:path";
 import { projects, type Project } from "../../../tools/projects/index.ts";
 import { keyValueMap } from "../../../protocols/properties/index.ts";
 import { startEtcd } from "../../etcd/cluster.ts";
-import { defaultFaults, type FaultKind, type ReadKind, type SystemName } from "../../names.ts";
+import { defaultFaults, faultKinds, type FaultKind, type ReadKind, type SystemName } from "../../names.ts";
 import { loadProtocol, services } from "../../node/load-protocol.ts";
 import type { ProtocolSource } from "../../node/messages.ts";
 import { isCrash } from "../../nemesis.ts";
@@ -21,7 +21,7 @@ import type { Servers } from "../../../tools/protocol-file/servers.ts";
 import { exercisesHere, shownPath, solutionFile } from "../../../judge/study/folders.ts";
 import { learnersPath } from "../../../judge/study/migrate-solutions.ts";
 import { isUntouched } from "../../../judge/study/stubs.ts";
-import { badUsage, CliError } from "../../../platform/command/index.ts";
+import { badUsage, CliError, quoteListsAdvice } from "../../../platform/command/index.ts";
 import { clusterExitCode } from "../exit-codes.ts";
 import { notFoundMessage } from "../../../platform/files/index.ts";
 
@@ -145,7 +145,7 @@ function systemConfig(
   if (unsupported !== undefined) {
     const known = system.faults.join(",");
     throw badUsage(
-      `The fault ${unsupported} is not supported for ${name} on this platform. Use none, or any of ${known}.`,
+      `The fault ${unsupported} is not supported for ${name} on this platform. Use none, or any of "${known}".`,
     );
   }
   const faults = nemesis ?? defaultFaults.filter((kind) => system.faults.includes(kind));
@@ -163,8 +163,11 @@ export async function resolveSource(protocolPath: string | undefined): Promise<P
   const path = await learnersPath(protocolPath);
   const file = await projectFile(protocolPath, path);
   if (file !== null) return { kind: "file", path: file };
-  if (!existsSync(path))
-    throw new CliError(notFoundMessage("File or folder", protocolPath), clusterExitCode.file);
+  if (!existsSync(path)) {
+    // The second half of a split `--nemesis` list ends up here.
+    const advice = faultKinds.some((kind) => kind === protocolPath) ? `\n${quoteListsAdvice}` : "";
+    throw new CliError(notFoundMessage("File or folder", protocolPath) + advice, clusterExitCode.file);
+  }
   return statSync(path).isDirectory() ? { kind: "solutions", folder: path } : { kind: "file", path };
 }
 

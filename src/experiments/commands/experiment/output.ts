@@ -77,7 +77,9 @@ export function printFailures({ runs }: Sweep, nameOrPath: string): void {
 }
 
 function commandFor({ parameters, seed }: RunResult, nameOrPath: string): string {
-  const settings = Object.entries(parameters).map(([name, value]) => `--set ${name}=${value} `);
+  const settings = Object.entries(parameters).map(
+    ([name, value]) => `--set ${shellArgument(`${name}=${value}`)} `,
+  );
   return `paxoslab experiment ${shellArgument(nameOrPath)} ${settings.join("")}--seeds 1 --first-seed ${seed}`;
 }
 

@@ -12,7 +12,13 @@ import {
   type Sweep,
   type Value,
 } from "../../sweeps/index.ts";
-import { expandPatterns, type Shard, badUsage, ProgressLine } from "../../../platform/command/index.ts";
+import {
+  adviceIfSplit,
+  expandPatterns,
+  type Shard,
+  badUsage,
+  ProgressLine,
+} from "../../../platform/command/index.ts";
 import { experimentExitCode } from "../exit-codes.ts";
 import {
   compareWith,
@@ -128,7 +134,7 @@ async function compareTargetOf(
   if (first !== undefined && second !== undefined && rest.length === 0 && others.length === 0)
     return { kind: "designs", by, between: [first, second] };
   throw new SweepError(
-    `--compare takes two values of one parameter, such as ${by}=${experiment.parameters[by]!.slice(0, 2).join(",")}.`,
+    `--compare takes two values of one parameter, such as "${by}=${experiment.parameters[by]!.slice(0, 2).join(",")}".`,
   );
 }
 
@@ -223,21 +229,18 @@ function rejoinCommas(texts: readonly string[], defaults: readonly Value[]): rea
 }
 
 function parseValue(text: string, parameter: string, defaults: readonly Value[]): Value {
+  const got = `got ${JSON.stringify(text)}.${adviceIfSplit(text)}`;
   switch (typeof defaults[0]) {
     case "number":
       if (text.trim() !== "" && Number.isFinite(Number(text))) return Number(text);
-      throw new SweepError(
-        `The parameter ${parameter} takes numbers, such as ${defaults[0]}; got ${JSON.stringify(text)}.`,
-      );
+      throw new SweepError(`The parameter ${parameter} takes numbers, such as ${defaults[0]}; ${got}`);
     case "boolean":
       if (text === "true" || text === "false") return text === "true";
-      throw new SweepError(`The parameter ${parameter} takes true or false; got ${JSON.stringify(text)}.`);
+      throw new SweepError(`The parameter ${parameter} takes true or false; ${got}`);
     default:
       // A string parameter is an enumeration: the experiment's code would not understand any other value.
       if (defaults.includes(text)) return text;
-      throw new SweepError(
-        `The parameter ${parameter} can be ${defaults.join(", ")}; got ${JSON.stringify(text)}.`,
-      );
+      throw new SweepError(`The parameter ${parameter} can be ${defaults.join(", ")}; ${got}`);
   }
 }
 

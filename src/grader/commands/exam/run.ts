@@ -54,7 +54,7 @@ export async function writeExam({
   const texts = Object.entries({ seed, title, date }).flatMap(([flag, text]) =>
     text === undefined ? [] : `--${flag} ${shellArgument(text)}`,
   );
-  const command = `paxoslab exam --papers ${count} --questions ${questions.join(",")} ${texts.join(" ")}`;
+  const command = `paxoslab exam --papers ${count} --questions ${shellArgument(questions.join(","))} ${texts.join(" ")}`;
   const heading = { title: title ?? "Consensus", date };
   const papers = draw(count, questions, seed, command);
   // Another exam may have been written in the meantime. The key comes first, because it can reproduce the papers.

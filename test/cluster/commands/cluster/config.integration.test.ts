@@ -16,10 +16,9 @@ it("resolveConfig accepts a protocol file or --target, but not both", async () =
 });
 
 it("resolveConfig rejects faults and options that the target does not support", async () => {
-  await expect(
-    resolveConfig(undefined, { ...flags, target: "etcd", nemesis: ["fill"] }),
-  ).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[CliError: The fault fill is not supported for etcd on this platform. Use none, or any of kill,cut,pause,delay.]`,
+  const supported = process.platform === "win32" ? "kill,cut,delay" : "kill,cut,pause,delay";
+  await expect(resolveConfig(undefined, { ...flags, target: "etcd", nemesis: ["fill"] })).rejects.toThrow(
+    `The fault fill is not supported for etcd on this platform. Use none, or any of "${supported}".`,
   );
   await expect(resolveConfig(undefined, { ...flags, reads: "serializable" })).rejects.toThrow(
     "requires --target",

@@ -48,7 +48,7 @@ describe("paxoslab experiment reports bad usage in one line and exits with 2", (
     [["quorum-latency", "--set", "phase2=9"], "Invalid parameters for quorum-latency: phase2 must be"],
     [["quorum-latency", "--set", "phase2=few"], 'The parameter phase2 takes numbers, such as 1; got "few".'],
     [["quorum-latency", "--set", "phase2="], 'The parameter phase2 takes numbers, such as 1; got "".'],
-    [["quorum-latency", "--set", "phase2"], "Expected a parameter and its values, for example nodes=3,5."],
+    [["quorum-latency", "--set", "phase2"], 'Expected a parameter and its values, for example "nodes=3,5".'],
     [["quorum-latency", "--set", "phase2=1", "--set", "phase2=2"], "phase2 is set twice"],
     [["quorum-latency", "--seeds", "0"], "A sweep needs at least 1 seed for each point; got 0."],
     [["quorum-latency", "--seeds", "many"], "Expected a whole number, for example 3."],
@@ -68,7 +68,7 @@ describe("paxoslab experiment reports bad usage in one line and exits with 2", (
     ],
     [
       ["quorum-latency", "--compare", "phase2=1"],
-      "--compare takes two values of one parameter, such as phase2=",
+      '--compare takes two values of one parameter, such as "phase2=',
     ],
     [
       ["quorum-latency", "--compare", "phase2=1,2", "--shard", "0/2"],

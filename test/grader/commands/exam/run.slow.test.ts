@@ -22,7 +22,7 @@ test("by default a paper has the five questions without `crash`, and the key one
 
 test("`core` stands for four questions, to which others can be added", async () => {
   const { key } = await exam("--papers", "1", "--questions", "reading,Core,crash");
-  expect(key).toContain("--questions chosen,adopt,crash,takeover,reading ");
+  expect(key).toContain("--questions &quot;chosen,adopt,crash,takeover,reading&quot; ");
 });
 
 test("a seed draws the questions and answers that it drew in 0.4.0", async () => {

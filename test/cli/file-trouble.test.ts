@@ -12,8 +12,8 @@ it("describeFileError explains common file system errors", async () => {
     `"no such file or folder"`,
   );
   expect(await errorMessageOf(readFile(tmpdir()))).toBe("it is a folder");
-  expect(await errorMessageOf(writeFile(join(import.meta.filename, "x"), ""))).toMatchInlineSnapshot(
-    `"part of its path is a file, not a folder"`,
+  expect(await errorMessageOf(writeFile(join(import.meta.filename, "x"), ""))).toBe(
+    process.platform === "win32" ? "no such file or folder" : "part of its path is a file, not a folder",
   );
 });
 

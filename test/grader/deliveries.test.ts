@@ -183,7 +183,8 @@ describe("findSubmissions assigns each solution to its student", async () => {
       "ehthumbs.db",
       "~$notes.docx",
       ".~lock.notes.odt#",
-      "Icon\r",
+      // Windows does not allow this name.
+      ...(process.platform === "win32" ? [] : ["Icon\r"]),
       "$RECYCLE.BIN/x",
     ];
     const left = Object.fromEntries(names.map((name) => [name, "x"]));

@@ -25,6 +25,11 @@ export const needsPosix: TestOptions = skipping(
   process.platform === "win32" ? "they need Linux or macOS" : undefined,
 );
 
+/** Options for a test that creates a junction. Windows has them, but Wine, which sets this variable, does not. */
+export const needsJunctions: TestOptions = skipping(
+  process.platform === "win32" && "WINELOADER" in process.env ? "Wine has no junctions" : undefined,
+);
+
 /** Like {@link needs}, but skips in CI too. */
 export function skipping(reason: string | undefined): TestOptions {
   return reason === undefined ? {} : { skip: true, meta: { skippedBecause: reason } };

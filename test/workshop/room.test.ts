@@ -1,3 +1,4 @@
+import { copyFileSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
 import { afterEach, beforeEach, describe, expect, it, test } from "vitest";
 import type {
@@ -35,8 +36,14 @@ const open = (): void => {
   store = new RoomStore(file);
   room = new Room(store, settings, () => now);
 };
-/** As after `kill -9`: nothing is closed, and the file is opened again. */
-const openAgain = open;
+/** As after `kill -9`: the room is opened from a copy of the files as they were before anything was closed. */
+const openAgain = (): void => {
+  const copy = databasePath(folderOfTest());
+  for (const suffix of ["", "-wal"]) copyFileSync(file + suffix, copy + suffix);
+  store.close();
+  file = copy;
+  open();
+};
 
 beforeEach(() => {
   now = 1_000_000;

@@ -1,6 +1,6 @@
 // Loaded lazily, when a folder has a tsconfig.json.
 import { statSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { dirname, join, normalize, resolve } from "node:path";
 import {
   createFilesMatcher,
   createPathsMatcher,
@@ -19,12 +19,14 @@ export function readConfig(path: string, folder: string): ProjectConfig {
     checkFileSize(path, statSync(path), fileLimits.text);
     const config = parseTsconfig(path);
     const chosen = findReferencedProject(join(folder, "cell.tsx"), { path, config }) ?? { path, config };
-    const match = createPathsMatcher(chosen);
+    const matcher = createPathsMatcher(chosen);
+    // The matcher writes forward slashes even on Windows, where a file would then have two names.
+    const match = (specifier: string) => (matcher?.(specifier) ?? []).map((target) => normalize(target));
     return {
       path: chosen.path,
       options: chosen.config.compilerOptions ?? {},
       // The kernel's own package is already loaded, and mapping it to its source would load a second copy.
-      pathsFor: (specifier) => (packageName(specifier) === ownPackage ? [] : (match?.(specifier) ?? [])),
+      pathsFor: (specifier) => (packageName(specifier) === ownPackage ? [] : match(specifier)),
       ...findUnsupportedOptions(chosen),
     };
   } catch (error) {

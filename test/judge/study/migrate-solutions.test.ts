@@ -5,6 +5,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { courseExercises } from "../../../src/judge/study/folders.ts";
 import { learnersPath, migrateSolutions } from "../../../src/judge/study/migrate-solutions.ts";
 import { folderOfTest } from "../../support/folders.ts";
+import { needs, whyNoProgram } from "../../support/needs.ts";
 
 /** A clone in which somebody has worked with the release that had them write into `exercises`. */
 let clone: string;
@@ -76,18 +77,22 @@ it("migrateSolutions copies later edits of the old file to the work folder", asy
   expect(await read("work/exercises/ballots/ballots.ts")).toBe("// whole\n");
 });
 
-it("migrateSolutions suggests git checkout until the stubs are restored", async () => {
-  git("init", "--quiet");
-  git("add", "exercises");
-  git("commit", "--quiet", "--message", "The course");
-  await write("exercises/ballots/ballots.ts", "// solved\n");
-  const [, command = ""] = /: git (checkout .*)$/.exec(await start()) ?? [];
-  expect(await start()).toContain(command);
-  git(...command.replaceAll('"', "").split(" "));
-  expect(git("status", "--porcelain", "exercises")).toBe("");
-  expect(await start()).toBe("");
-  expect(await read("work/exercises/ballots/ballots.ts")).toBe("// solved\n");
-});
+it(
+  "migrateSolutions suggests git checkout until the stubs are restored",
+  needs(whyNoProgram("git")),
+  async () => {
+    git("init", "--quiet");
+    git("add", "exercises");
+    git("commit", "--quiet", "--message", "The course");
+    await write("exercises/ballots/ballots.ts", "// solved\n");
+    const [, command = ""] = /: git (checkout .*)$/.exec(await start()) ?? [];
+    expect(await start()).toContain(command);
+    git(...command.replaceAll('"', "").split(" "));
+    expect(git("status", "--porcelain", "exercises")).toBe("");
+    expect(await start()).toBe("");
+    expect(await read("work/exercises/ballots/ballots.ts")).toBe("// solved\n");
+  },
+);
 
 it("learnersPath maps a path in the course's exercises to the work folder", async () => {
   expect(await learnersPath(join(courseExercises, "ballots"))).toBe(join(clone, "work/exercises/ballots"));

@@ -4,6 +4,7 @@ import { beforeAll, expect, test } from "vitest";
 import type { OpenedWork, SavedWork } from "../../../src/lab/host/host.ts";
 import type { Course, Lesson, ResetReply, SaveReply } from "../../../src/lab/host/lessons.ts";
 import { serverOfSuite } from "./server-for-tests.ts";
+import { needsJunctions } from "../../support/needs.ts";
 
 const server = serverOfSuite();
 let work: string;
@@ -16,7 +17,6 @@ beforeAll(async () => {
   await mkdir(exercise, { recursive: true });
   await writeFile(join(exercise, "acceptor.ts"), Buffer.from([0x2f, 0x2f, 0x20, 0xe9]));
   await writeFile(join(exercise, ".handed-out.json"), "{half");
-  await symlink(join(exercise, "gone"), join(exercise, "acceptor.attempt-1.ts"), "junction");
   await mkdir(server.path("exercises/quorum/quorum.ts"), { recursive: true });
 });
 
@@ -41,6 +41,11 @@ test("the lab opens a solution that is not UTF-8, and reports one that is a fold
   expect(acceptor).toMatchObject({ solution: { text: "// é" }, attempts: [] });
   const quorum = await ask<{ message: string }>("/lab/api/exercises/quorum");
   expect(quorum.message).toMatch(/quorum\.ts cannot be read: /);
+});
+
+test("the lab ignores an attempt that is a dangling link", needsJunctions, async () => {
+  await symlink(server.path("gone"), server.path("exercises/acceptor/acceptor.attempt-1.ts"), "junction");
+  expect(await ask("/lab/api/exercises/acceptor")).toMatchObject({ attempts: [] });
 });
 
 test("exporting a work file includes all readable files and reports the others", async () => {

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { Lesson } from "../../../src/lab/host/lessons.ts";
 import { serverOfSuite } from "./server-for-tests.ts";
+import { needsJunctions } from "../../support/needs.ts";
 
 const server = serverOfSuite();
 
@@ -74,10 +75,13 @@ describe("the lab with an invalid notebook", () => {
     expect(answer.json<{ message: string }>().message).toMatch(sentence);
   });
 
-  test("reports a folder named like a notebook, and a dangling link", async () => {
+  test("reports a folder named like a notebook", async () => {
     await mkdir(server.path("folder.ipynb"));
-    await symlink(server.path("gone"), server.path("link.ipynb"), "junction");
     expect((await listed("folder"))?.problem).toMatch(/is a folder, not a notebook\.$/);
+  });
+
+  test("reports a dangling link", needsJunctions, async () => {
+    await symlink(server.path("gone"), server.path("link.ipynb"), "junction");
     expect((await listed("link"))?.problem).toMatch(/is a link to a file that does not exist\.$/);
   });
 

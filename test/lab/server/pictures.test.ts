@@ -1,7 +1,7 @@
 import { mkdir, symlink, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
-import { needsPosix } from "../../support/needs.ts";
+import { needsJunctions, needsPosix } from "../../support/needs.ts";
 import { known, serverOfSuite } from "./server-for-tests.ts";
 import { folderOfSuite } from "../../support/folders.ts";
 
@@ -14,7 +14,6 @@ beforeAll(async () => {
   await writeFile(join(folder, "secret.txt"), "nothing for pages");
 
   await writeFile(join(outside, "map.png"), "outside");
-  await symlink(outside, join(folder, "pictures", "link"), "junction");
 });
 
 const get = async (path: string, headers = known) =>
@@ -32,7 +31,6 @@ test.each([
   ["a file that is not an image", "secret.txt"],
   ["a notebook", "00-first-steps.ipynb"],
   ["an absolute path", "%2Fetc%2Fhostname.png"],
-  ["a link out of the folder", "pictures/link/map.png"],
   ["a path with a null", "pictures/a%00.png"],
   ["a folder", "pictures/folder.png"],
   ["a missing file", "pictures/nothing.png"],
@@ -48,6 +46,11 @@ test("/lab/files returns 404 for path traversal", async () => {
 test("/lab/files requires the token", async () => {
   const { host } = known;
   expect((await get("pictures/ward%20map.svg", { host } as typeof known)).statusCode).toBe(401);
+});
+
+test("/lab/files returns 404 for a link out of the folder", needsJunctions, async () => {
+  await symlink(outside, join(server.folder, "pictures", "link"), "junction");
+  expect((await get("pictures/link/map.png")).statusCode).toBe(404);
 });
 
 test("/lab/files returns 404 for a link to an image outside the folder", needsPosix, async () => {

@@ -7,7 +7,7 @@ import { folderOfSuite } from "../../support/folders.ts";
 import { createServer, type AddressInfo, type Server } from "node:net";
 import Fastify, { type FastifyInstance } from "fastify";
 import { listen } from "../../../src/lab/server/http.ts";
-import { needsPosix } from "../../support/needs.ts";
+import { needsJunctions, needsPosix } from "../../support/needs.ts";
 
 test("startLab fails if the work path is not a folder", async () => {
   const start = startLab({ port: 0, work: import.meta.filename });
@@ -27,7 +27,7 @@ beforeAll(async () => {
 
 const noted = { token: newToken(), port: 8228 };
 
-test("lastStart keeps one token per work folder and resolves symbolic links", async () => {
+test("lastStart keeps one token per work folder and resolves symbolic links", needsJunctions, async () => {
   const starts = join(folder, "starts");
   await saveStart(starts, join(folder, "one"), noted);
   await symlink(join(folder, "one"), join(folder, "link"), "junction");

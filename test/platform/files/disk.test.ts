@@ -64,7 +64,9 @@ it("makeFolder creates a folder and its parents, and accepts an existing one", a
 it("makeFolder throws if a file is in the way", async () => {
   await writeFile(join(folder, "file"), "");
   expect(() => makeFolder(join(folder, "file"))).toThrow("EEXIST");
-  expect(() => makeFolder(join(folder, "file/inside"))).toThrow("ENOTDIR");
+  expect(() => makeFolder(join(folder, "file/inside"))).toThrow(
+    process.platform === "win32" ? "ENOENT" : "ENOTDIR",
+  );
 });
 
 it("makeFolder throws instead of hanging under /proc", needsLinux, () => {

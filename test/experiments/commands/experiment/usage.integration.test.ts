@@ -104,10 +104,15 @@ describe("paxoslab experiment reports a missing or invalid file and exits with 4
       "FOLDER/nowhere/a.json cannot be written: the folder FOLDER/nowhere does not exist or is not writable",
     ],
     [["quorum-latency", "--out", "FOLDER"], "FOLDER cannot be written: it is a folder."],
-    [["quorum-latency", "--cache", "FOLDER/none.json"], "paxoslab: The cache cannot be used: ENOTDIR"],
+    [
+      ["quorum-latency", "--cache", "FOLDER/none.json"],
+      `paxoslab: The cache cannot be used: ${process.platform === "win32" ? "ENOENT" : "ENOTDIR"}`,
+    ],
   ])("%j", async (args, sentence) => {
-    const { err, code } = await runCommand(args.map((arg) => arg.replace("FOLDER", folder)));
-    expect(err).toContain(sentence.replaceAll("FOLDER", folder));
+    const withPaths = (text: string): string =>
+      text.replaceAll(/FOLDER(\S*)/g, (_, path: string) => join(folder, path));
+    const { err, code } = await runCommand(args.map(withPaths));
+    expect(err).toContain(withPaths(sentence));
     expect(code).toBe(4);
   });
 });

@@ -7,6 +7,7 @@ import { render, readCourse, type Page } from "../../../../src/grader/index.ts";
 import { withWholeRoster, readUserFile } from "../../../../src/grader/commands/grade/course.ts";
 import { folderOfSuite, folderOfTest } from "../../../support/folders.ts";
 import { unjudged, reportOf, writeFiles } from "../../fixtures.ts";
+import { needsJunctions } from "../../../support/needs.ts";
 
 const folder = folderOfSuite();
 const grades = join(folder, "grades.json");
@@ -80,7 +81,6 @@ it("a course file may have CR line endings and non-breaking spaces", async () =>
 const root = await realpath(folderOfSuite());
 beforeAll(async () => {
   await writeFiles(root, { "class/Asha/ballots.ts": "" });
-  await symlink(join(root, "class"), join(root, "link"), "junction");
 });
 
 describe("the grader's verdict cache", () => {
@@ -102,11 +102,15 @@ describe("the grader's verdict cache", () => {
   it.each([
     ["in the folder of the class", "class/grades.json", ["class"]],
     ["in a student's folder", "class/Asha/grades.json", ["class"]],
-    ["in the class, by a link", "link/grades.json", ["class"]],
     ["beside several archives, of which one may be named like it", "grades.json", ["a.zip", "b.zip"]],
     ["beside a file that is graded", "class/Asha/grades.json", ["class/Asha/ballots.ts"]],
   ])("is disabled if the report is %s", (_, out, paths) => {
     expect(cachePathFor(out, paths)).toBeNull();
+  });
+
+  it("is disabled if the report is in the class, by a link", needsJunctions, async () => {
+    await symlink(join(root, "class"), join(root, "link"), "junction");
+    expect(cachePathFor("link/grades.json", ["class"])).toBeNull();
   });
 });
 

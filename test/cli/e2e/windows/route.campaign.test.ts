@@ -67,7 +67,7 @@ describe("on the Windows build of Node, under Wine", needs(whyNoWine, whyNoBrows
     };
     await run("const kept = 6 * 7; `${process.platform} ${kept}`", "win32 42");
     await run('console.log("loop" + "ing"); while (true) {}', "looping");
-    await page.getByRole("button", { name: "Interrupt" }).first().click();
+    await lesson.click("Interrupt");
     await lesson.kernelIs("idle");
     await run("`नमस्ते ${kept}`", "नमस्ते 42");
     await expect.poll(() => textOf("work/02-single-decree.ipynb")).toContain("नमस्ते 42");

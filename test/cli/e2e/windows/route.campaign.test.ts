@@ -36,10 +36,13 @@ describe("on the Windows build of Node, under Wine", needs(whyNoWine, whyNoBrows
   beforeAll(async () => {
     await windows.install();
     const asOnWindows = ["-c", "core.autocrlf=true", "-c", "core.symlinks=false"];
-    execFileSync("git", ["clone", "--quiet", ...asOnWindows, root, clone]);
+    execFileSync("git", ["clone", "--quiet", ...asOnWindows, root, clone], { stdio: "pipe" });
     // Wine has no junctions, so the npm of Windows could not link node_modules/paxoslab to the clone.
     const forWindows = ["--os=win32", "--cpu=x64", "--ignore-scripts"];
-    execFileSync("npm", ["ci", ...forWindows, "--no-audit", "--prefer-offline"], { cwd: clone });
+    execFileSync("npm", ["ci", ...forWindows, "--no-audit", "--prefer-offline"], {
+      cwd: clone,
+      stdio: "pipe",
+    });
     buildOutput = await outputOf(windows.start(["cmd", "/c", "npm run prepare"], clone), 0);
     mkdirSync(ownFolder, { recursive: true });
   }, 30 * minutes);

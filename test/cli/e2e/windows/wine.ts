@@ -50,7 +50,7 @@ export class Windows {
   }
 
   async install(): Promise<void> {
-    execFileSync(installer, [installation]);
+    execFileSync(installer, [installation], { stdio: "pipe" });
     const boot = this.start(["wineboot", "--init"], this.#folder);
     if ((await boot.exitCode) !== 0) throw new Error(`Wine cannot start:\n${boot.output()}`);
     const node = join(this.#folder, "drive_c/Program Files/nodejs");

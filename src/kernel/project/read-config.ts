@@ -1,5 +1,4 @@
 // Loaded lazily, when a folder has a tsconfig.json.
-import { statSync } from "node:fs";
 import { dirname, join, normalize, resolve } from "node:path";
 import {
   createFilesMatcher,
@@ -8,16 +7,16 @@ import {
   type TsConfigJson,
   type TsConfigResult,
 } from "get-tsconfig";
-import { fileLimits, describeReadError } from "../../platform/files/limits.ts";
-import { checkFileSize } from "../../platform/files/read-sync.ts";
+import { fileLimits } from "../../platform/files/limits.ts";
+import { readBytesSync } from "../../platform/files/read-sync.ts";
 import { ownPackage, packageName } from "./packages.ts";
 import { formatList, pluralise } from "../../text/index.ts";
+import { describeFileError } from "../../platform/files/access.ts";
 
 /** Reads the tsconfig.json that applies to the files of a folder. */
 export function readConfig(path: string, folder: string): ProjectConfig {
   try {
-    checkFileSize(path, statSync(path), fileLimits.text);
-    const config = parseTsconfig(path);
+    const config = parseChecked(path);
     const chosen = findReferencedProject(join(folder, "cell.tsx"), { path, config }) ?? { path, config };
     const matcher = createPathsMatcher(chosen);
     // The matcher writes forward slashes even on Windows, where a file would then have two names.
@@ -30,9 +29,15 @@ export function readConfig(path: string, folder: string): ProjectConfig {
       ...findUnsupportedOptions(chosen),
     };
   } catch (error) {
-    const problem = `${path} cannot be used: ${describeReadError(error)}`;
+    const problem = `${path} cannot be used: ${describeFileError(error)}`;
     return { path, options: {}, pathsFor: () => [], problem };
   }
+}
+
+/** The library has no size limit, does not wait for a lock, and does not say why it cannot read a file. */
+function parseChecked(path: string): TsConfigResult["config"] {
+  readBytesSync(path, fileLimits.text);
+  return parseTsconfig(path);
 }
 
 /**
@@ -44,8 +49,7 @@ function findReferencedProject(file: string, { path, config }: TsConfigResult): 
   const others = config.references.map((reference) => {
     const target = resolve(dirname(path), reference.path);
     const other = target.endsWith(".json") ? target : join(target, "tsconfig.json");
-    checkFileSize(other, statSync(other), fileLimits.text);
-    return { path: other, config: parseTsconfig(other) };
+    return { path: other, config: parseChecked(other) };
   });
   return others.find((other) => createFilesMatcher(other)(file) !== undefined) ?? others[0];
 }

@@ -5,10 +5,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import envPaths from "env-paths";
 import { readModule } from "../../platform/files/read-sync.ts";
 import { makeFolder, writeAtomically } from "../../platform/files/disk.ts";
-import { fileLimits, tooLarge } from "../../platform/files/limits.ts";
+import { fileLimits, tooLarge, isNotFound } from "../../platform/files/limits.ts";
 import { staticSpecifiers } from "../language/declarations.ts";
 import { connectionProblem, RemoteError, offlineError, isRemote } from "./specifier.ts";
 import { parse, type Lang } from "../language/parse.ts";
+import { AccessError } from "../../platform/files/access.ts";
 
 /** A module that was fetched from a URL. */
 export interface FetchedModule {
@@ -34,7 +35,9 @@ export class FetchedModules {
     try {
       const found = JSON.parse(readModule(this.#recordPath(url))) as FetchedModule;
       return existsSync(found.path) ? found : undefined;
-    } catch {
+    } catch (error) {
+      // Fetching it again would replace the version that the notebook has been using.
+      if (error instanceof AccessError && !isNotFound(error)) throw new RemoteError(error.message);
       return undefined;
     }
   }

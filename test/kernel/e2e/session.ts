@@ -73,7 +73,8 @@ async function start(options: SessionOptions) {
   const kernel = await startKernel(spec, { cwd, env: { ...historyEnv, ...env } });
   const end = async (): Promise<void> => {
     await kernel.shutdown();
-    await rm(folder, { recursive: true });
+    // On Windows, a kernel that has just ended may hold its working folder for a moment.
+    await rm(folder, { recursive: true, maxRetries: 10 });
   };
   return { kernel, folder, end };
 }

@@ -34,7 +34,8 @@ export class TestServer {
 
   async close(): Promise<void> {
     await this.app.close();
-    await rm(this.folder, { recursive: true });
+    // On Windows, a kernel that has just ended may hold its working folder for a moment.
+    await rm(this.folder, { recursive: true, maxRetries: 10 });
   }
 
   readonly path = (name: string): string => join(this.folder, name);

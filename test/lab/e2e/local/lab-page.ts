@@ -64,7 +64,8 @@ export class LabVisit {
   async end(): Promise<void> {
     await this.browser.close();
     await this.lab.close();
-    await rm(this.folder, { recursive: true });
+    // On Windows, a kernel that has just ended may hold its working folder for a moment.
+    await rm(this.folder, { recursive: true, maxRetries: 10 });
   }
 
   async #open(page: Page, slug: string): Promise<LessonOnPage> {

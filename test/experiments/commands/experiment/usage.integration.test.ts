@@ -48,7 +48,7 @@ describe("paxoslab experiment reports bad usage in one line and exits with 2", (
     [["quorum-latency", "--set", "phase2=9"], "Invalid parameters for quorum-latency: phase2 must be"],
     [["quorum-latency", "--set", "phase2=few"], 'The parameter phase2 takes numbers, such as 1; got "few".'],
     [["quorum-latency", "--set", "phase2="], 'The parameter phase2 takes numbers, such as 1; got "".'],
-    [["quorum-latency", "--set", "phase2"], "Expected a parameter and its values, for example nodes=3,5."],
+    [["quorum-latency", "--set", "phase2"], 'Expected a parameter and its values, for example "nodes=3,5".'],
     [["quorum-latency", "--set", "phase2=1", "--set", "phase2=2"], "phase2 is set twice"],
     [["quorum-latency", "--seeds", "0"], "A sweep needs at least 1 seed for each point; got 0."],
     [["quorum-latency", "--seeds", "many"], "Expected a whole number, for example 3."],
@@ -68,7 +68,7 @@ describe("paxoslab experiment reports bad usage in one line and exits with 2", (
     ],
     [
       ["quorum-latency", "--compare", "phase2=1"],
-      "--compare takes two values of one parameter, such as phase2=",
+      '--compare takes two values of one parameter, such as "phase2=',
     ],
     [
       ["quorum-latency", "--compare", "phase2=1,2", "--shard", "0/2"],
@@ -104,10 +104,15 @@ describe("paxoslab experiment reports a missing or invalid file and exits with 4
       "FOLDER/nowhere/a.json cannot be written: the folder FOLDER/nowhere does not exist or is not writable",
     ],
     [["quorum-latency", "--out", "FOLDER"], "FOLDER cannot be written: it is a folder."],
-    [["quorum-latency", "--cache", "FOLDER/none.json"], "paxoslab: The cache cannot be used: ENOTDIR"],
+    [
+      ["quorum-latency", "--cache", "FOLDER/none.json"],
+      `paxoslab: The cache cannot be used: ${process.platform === "win32" ? "ENOENT" : "ENOTDIR"}`,
+    ],
   ])("%j", async (args, sentence) => {
-    const { err, code } = await runCommand(args.map((arg) => arg.replace("FOLDER", folder)));
-    expect(err).toContain(sentence.replaceAll("FOLDER", folder));
+    const withPaths = (text: string): string =>
+      text.replaceAll(/FOLDER(\S*)/g, (_, path: string) => join(folder, path));
+    const { err, code } = await runCommand(args.map(withPaths));
+    expect(err).toContain(withPaths(sentence));
     expect(code).toBe(4);
   });
 });

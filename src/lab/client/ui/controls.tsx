@@ -64,9 +64,7 @@ export function preserveClicks(): void {
     if (!intended.isConnected && !(intended instanceof HTMLAnchorElement)) return;
     event.preventDefault();
     event.stopImmediatePropagation();
-    const { ctrlKey, metaKey, shiftKey, altKey } = event;
-    const keys = { ctrlKey, metaKey, shiftKey, altKey };
-    intended.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true, detail: 1, ...keys }));
+    intended.dispatchEvent(new MouseEvent("click", event));
   };
   addEventListener("pointerdown", press, { capture: true, passive: true });
   addEventListener("click", click, { capture: true });

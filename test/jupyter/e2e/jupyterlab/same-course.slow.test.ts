@@ -10,9 +10,10 @@ import { gameLevels } from "../../../../src/course/levels/catalogue.ts";
 import { solutions } from "../../../course/levels/solutions.ts";
 import { folderOfSuite } from "../../../support/folders.ts";
 import { needs } from "../../../support/needs.ts";
+import { inTurn } from "../../../support/turns.ts";
 import { playOn, playRounds } from "../../../lab/e2e/board.ts";
 import { launchBrowser, whyNoBrowser } from "../../../support/browser.ts";
-import { finale, firstAttack, RepairOnPage } from "../../../lab/e2e/opening.ts";
+import { finale, firstAttack, RepairOnPage, wholeGame } from "../../../lab/e2e/opening.ts";
 import {
   command,
   documented,
@@ -33,7 +34,11 @@ describe("in JupyterLab", { timeout: 240_000, ...needs(whyNoJupyterLab, whyNoBro
   afterAll(async () => Promise.all([server.stop(), browser.close()]));
 
   async function open(path: string): Promise<Page> {
-    const page = await browser.newPage({ viewport: { width: 1366, height: 900 }, reducedMotion: "reduce" });
+    const page = await browser.newPage({
+      viewport: { width: 1366, height: 900 },
+      reducedMotion: "reduce",
+      hasTouch: true,
+    });
     page.setDefaultTimeout(30_000);
     const [errors, foreign] = [[] as string[], [] as string[]];
     page.on("pageerror", ({ message, stack }) => /\/static\/lab\//.test(stack ?? "") || errors.push(message));
@@ -78,6 +83,25 @@ describe("in JupyterLab", { timeout: 240_000, ...needs(whyNoJupyterLab, whyNoBro
     await runAboveAndSave(page, 2);
     await game.see("You have invented Paxos.");
     await page.getByText("not recorded in your progress").waitFor();
+  });
+
+  test.each(
+    inTurn([
+      [1366, 768, "Light"],
+      [1366, 768, "Dark"],
+      [390, 844, "Light"],
+      [390, 844, "Dark"],
+    ] as const),
+  )("the opening game is won by taps at %i × %i in the %s theme", async (width, height, theme) => {
+    const page = await run(`tapped-${width}-${theme}`, "01-bmc-meeting", ["beat-the-checker"]);
+    await page.setViewportSize({ width, height });
+    // A narrow window has no room for the file browser.
+    if (width < 800) await command(page, "application:toggle-left-area");
+    await command(page, "apputils:change-theme", { theme: `JupyterLab ${theme}` });
+    const game = new RepairOnPage(page, undefined, async (button) => button.tap());
+    await game.press(...wholeGame);
+    await game.see("You have invented Paxos.");
+    await command(page, "apputils:change-theme", { theme: "JupyterLab Light" });
   });
 
   test("a level gives a hint from the checker, and is won", async () => {

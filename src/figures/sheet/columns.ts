@@ -166,8 +166,9 @@ function drawContents(box: Box, frame: Frame, { row, column, scene }: Place): st
   if (state === "unknown") return centred("soft", middle, 22, "?");
   if (scene.sheet.isMeeting && scene.sheet.rows[row]!.status === "crashed") return shutter(frame);
   if (waiting?.kind === "propose") return tokens("sent", [waiting.value], x, middle.y, scene);
+  if (waiting !== undefined)
+    return wordPill("sent", scene.isTight ? "?" : terms[waiting.kind], middle, width - 6);
   if (scene.isTight) return centred("bad halo", middle, 14, isRefused ? "✕" : "");
-  if (waiting !== undefined) return wordPill("sent", terms[waiting.kind], middle, width - 6);
   if (state !== "closed" && isLearned(row, scene.sheet.columns[column]!, scene.sheet))
     return centred("soft", middle, 12, "learned");
   const isCrossed = scene.sheet.columns.slice(column + 1).some((later) => {

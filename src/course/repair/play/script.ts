@@ -244,7 +244,7 @@ const script: readonly ScriptedRound[] = [
         turns: [
           {
             when: oneSigned,
-            says: "Suppose that the drains won. Kurla reported pumps in #2, so your story must lead there.",
+            says: "Suppose that the drains won #1. We know that Dadar then proposed the pumps. Can you make that happen?",
             goal: "Now get Dadar to propose the pumps.",
           },
         ],
@@ -273,7 +273,7 @@ const script: readonly ScriptedRound[] = [
       result: "Pumps, and pumps again.",
       verdict: stopped,
       moral:
-        "The newer attempt has already allowed for the older one. I’m out of tricks, so I’ll have to search.",
+        "Had the older plan won, the newer attempt would have copied it. I’m out of tricks, so I’ll have to search.",
     },
     sandbag: "newest vote",
   },

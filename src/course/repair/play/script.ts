@@ -192,7 +192,8 @@ const script: readonly ScriptedRound[] = [
         onward: "Number the attempts",
       },
     ],
-    intro: "Attempts are now numbered as they begin, so every voter can tell that #1 is older than #2.",
+    intro:
+      "Each attempt now carries a number of its own. No clock is needed: everybody counts #2 as newer than #1.",
     test: {
       opening: colabaHasAsked,
       goal: "Let Dadar ask. Then get both plans signed.",

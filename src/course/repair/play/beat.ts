@@ -10,7 +10,7 @@ export type Mood = "sly" | "glad" | "shocked" | "sour";
 /** The checker's reaction to a position within a beat, and the goal from there on. */
 interface Turn {
   readonly when: Test;
-  readonly says: string;
+  readonly says?: string;
   readonly mood?: Mood;
   readonly goal?: string;
 }

@@ -19,24 +19,20 @@ const hasFailed: Test = ({ colaba, dadar, refused, isJammed, isExhausted }) => {
 function wordsFor(kind: Attack["kind"], taps: readonly Tap[]): Omit<BeatWords, "moral" | "onward"> {
   const nodesOf = (action: "crash" | "request") =>
     taps.flat().flatMap((one) => (one.kind === action ? one.node : []));
-  const says = "Now attack your own rule. If you can’t break it, it has earned a sandbag.";
-  if (kind === "unsafe") {
-    const goal = "Get both plans signed.";
-    const deadEnd = "Not that way. Your rule has a hole, but you have just closed it.";
+  if (kind === "unsafe")
     return {
-      goal,
-      says,
-      deadEnd,
+      goal: "Get both plans signed.",
+      says: "Now attack your own rule. If you can’t break it, it has earned a sandbag.",
       aim: bothSigned,
+      deadEnd: "Not that way. Your rule has a hole, but you have just closed it.",
       result: "Both plans signed.",
       verdict: "Your rule broke.",
     };
-  }
   if (kind === "rigged") {
     const proposer = nodesOf("request")[0]!;
     return {
       goal: `${names[proposer]} is alone. Get its ${wantedBy(proposer)} signed.`,
-      says,
+      says: "Here is your rule at work. Go on, try.",
       aim: ({ signed }) => signed.includes(wantedBy(proposer)),
       bounces: oneSigned,
       result: "Nobody asked for that plan.",
@@ -46,7 +42,7 @@ function wordsFor(kind: Attack["kind"], taps: readonly Tap[]): Omit<BeatWords, "
   const crashed = nodesOf("crash").map((node) => names[node]!);
   return {
     goal: "Get either plan signed.",
-    says: crashed.length === 0 ? says : `I’ve crashed ${formatList(crashed)}. Go on, try.`,
+    says: `${crashed.length === 0 ? "Here is your rule at work" : `I’ve crashed ${formatList(crashed)}`}. Go on, try.`,
     aim: oneSigned,
     bounces: hasFailed,
     result: "Nothing can be signed.",

@@ -62,8 +62,8 @@ export function tapsAt(position: Position): readonly Tap[] {
   if (position.broken !== null) return [];
   const waiting = waitingIn(position);
   const deliveries = waiting.filter(({ from, to, message }) => {
-    const { attempt, isAsking, proposed } = position.state.nodes[from]!.state as Proposer;
-    if (proposed === null) return isAsking || message.kind === "question";
+    const { attempt, proposed } = position.state.nodes[from]!.state as Proposer;
+    if (proposed === null) return true;
     const inBox = waiting.filter((other) => other.from === from && other.to === to);
     if (inBox.length === 1) return message.kind === "proposal";
     const proposal = { attempt, plan: proposed };

@@ -51,7 +51,7 @@ const script: readonly ScriptedRound[] = [
         goal: "Can you get both plans signed?",
         says: "In Mumbai’s city council, Colaba wants drains and Dadar wants pumps. Each signs a contract as soon as one voter agrees, and a voter votes once. You carry the messages.",
         aim: bothSigned,
-        turns: [{ when: oneSigned, says: "", goal: "One is signed. Now get the other." }],
+        turns: [{ when: oneSigned, goal: "One is signed. Now get the other." }],
         result: "Both plans signed.",
         verdict: "You broke the vote.",
         moral: "Two contracts, and money for only one. Mumbai is ₹300 crore short.",

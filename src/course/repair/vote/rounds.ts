@@ -23,7 +23,7 @@ const script: readonly Omit<Round, "rule" | "flaws" | "modelOf">[] = [
     attack: {
       goal: "Can you get both plans signed?",
       briefing:
-        "In Mumbai’s city council, Colaba wants drains and Dadar wants pumps. Each signs a contract as soon as one voter agrees, and a voter votes once. You carry the messages.",
+        "In Mumbai’s city council, Colaba wants drains and Dadar wants pumps. Each signs a contract as soon as one voter agrees, and a voter votes once.",
       outcome: "Two contracts, and money for only one.",
     },
     question: "Whose votes should be enough?",
@@ -84,8 +84,7 @@ const script: readonly Omit<Round, "rule" | "flaws" | "modelOf">[] = [
   {
     attack: {
       goal: "Get both plans signed again.",
-      briefing:
-        "A plan now needs two votes, but a voter may change its vote. Deliver the messages yourself, and exploit that.",
+      briefing: "A plan now needs two votes, but a voter may change its vote.",
       outcome: "Both are signed, with two votes each.",
     },
     question: "What should a proposer do if it hears of an earlier vote?",
@@ -122,7 +121,7 @@ const script: readonly Omit<Round, "rule" | "flaws" | "modelOf">[] = [
     attack: {
       goal: "Get both signed, although both ask first.",
       briefing:
-        "Each proposer now needs two answers before it proposes, and it adopts any vote that it hears of. But you decide when each message arrives.",
+        "Each proposer now needs two answers before it proposes, and it adopts any vote that it hears of. But the checker decides when each message arrives.",
       outcome: "Both are signed, although both had asked first.",
     },
     question: "When may a voter vote?",

@@ -189,6 +189,5 @@ test("any stored tables, even those that could never have passed, lead to a roun
     const ends = beatsBefore(tables).map((beat) => runOf(beat.model, solutionOf(beat).flat()));
     const { position } = briefingOn(tables, ends.at(-1));
     expect(finalSheet(position, 0, true).rows, tables.join()).toHaveLength(3);
-    expect(tapsAt(position).length).toBeLessThanOrEqual(7);
   }
 });

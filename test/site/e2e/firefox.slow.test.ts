@@ -62,7 +62,8 @@ describe("a learner on the static site in Firefox", needs(whyNoFirefox), () => {
       await (await see(`.levels >>> ${selector}`)).click();
     await see(".levels >>> input:focus");
     await page.keyboard.type("voters.length === 2\n");
-    await see(".levels >>> .replay .stake");
+    await see(".levels >>> .own-rule code");
+    await see(".levels >>> button.item");
   });
 
   test("goes from the front page to lesson 02, and runs its first cell", async () => {

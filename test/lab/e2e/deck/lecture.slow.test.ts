@@ -147,8 +147,8 @@ describeDecks("a lecture", ({ open, workFolder }) => {
 
     await press(page, "4");
     await shows(page, /^Round 4\./);
-    await press(page, "Shift+A");
-    await shows(page, "✕ Always, unless it has voted in a newer attempt.");
+    await press(page, "Shift+C");
+    await shows(page, "✕ Until it votes in a newer attempt.");
   });
 
   test("shows a slide's points one at a time, and then turns its switch with the same key", async () => {

@@ -115,6 +115,7 @@ function accessibilityTests(visit: LabVisit): void {
     const { page } = opened;
     await page.locator("[data-drawn=true]").waitFor();
     await opened.skipAll();
+    await opened.showTools();
     await opened.click("Run all");
     await page.locator('.pill.kernel[data-status="busy"]').waitFor();
     await page.locator('.pill.kernel[data-status="idle"]').waitFor();

@@ -4,4 +4,5 @@ export { defeatOf } from "./defeat.ts";
 export { factsOf, type Position, type Tap } from "./position.ts";
 export { movesToSave, resumed } from "./saved.ts";
 export { attackOn, beatsBefore, briefingOn, sandbags, testOf, type Briefing } from "./script.ts";
-export { colabasView, finalSheet, plans, sheetInPlay, underOwnRules } from "./sheet.ts";
+export { colabasView, finalSheet, sheetInPlay, underOwnRules } from "./sheet.ts";
+export { plans } from "../vote/protocol.ts";

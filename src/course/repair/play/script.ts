@@ -83,7 +83,7 @@ const script: readonly ScriptedRound[] = [
         says: "I’ve crashed Andheri, who may never come back. You do the rest.",
         aim: ({ isJammed }) => isJammed(),
         deadEnd: "Signed? I wanted a tie.",
-        result: "A tie, for ever.",
+        result: "A tie, forever.",
         verdict: "You jammed it.",
         moral: "Nobody signs, and the water rises. Lovely.",
         onward: "Repair it",

@@ -2,19 +2,9 @@
 import { withBox, withColumn, type Box, type Column, type Sheet } from "../../../figures/sheet/index.ts";
 import { sameData } from "../../../protocols/core/index.ts";
 import { boardSheet, itemOf, type BoardSheet } from "../../../tools/board/index.ts";
-import {
-  colaba,
-  names,
-  proposers,
-  voters,
-  wantedBy,
-  type FundVote,
-  type Proposer,
-} from "../vote/protocol.ts";
+import { colaba, names, plans, voters, type FundVote, type Proposer } from "../vote/protocol.ts";
 import type { Beat } from "./beat.ts";
 import { factsOf, sentIn, tapsAt, wouldVote, type Position, type Tap } from "./position.ts";
-
-export const plans: readonly string[] = proposers.map(wantedBy);
 
 /** In the order of the sheet's columns. */
 const attemptsOf = ({ model }: Position) =>

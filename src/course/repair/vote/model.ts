@@ -15,6 +15,7 @@ import type { Trial } from "../runs.ts";
 import {
   fundVote,
   names,
+  plans,
   proposers,
   voters,
   wantedBy,
@@ -103,7 +104,6 @@ function phrasesFor(rules: VoteRules, isNumbered: boolean): Phrasebook<FundVote>
 }
 
 function lensFor({ enough, voteAgain }: VoteRules, isNumbered: boolean): SheetLens<FundVote["message"]> {
-  const plans = proposers.map(wantedBy);
   const isFinal = plans.every((earlier) => plans.every((plan) => !voteAgain(earlier, plan)));
   return {
     voters,

@@ -16,6 +16,7 @@ export const voters: readonly NodeId[] = [bandra, kurla, andheri];
 export const proposers: readonly NodeId[] = [colaba, dadar];
 
 export const wantedBy = (proposer: NodeId): string => (proposer === colaba ? "drains" : "pumps");
+export const plans: readonly string[] = proposers.map(wantedBy);
 
 export interface Vote {
   readonly attempt: number;

@@ -3,7 +3,7 @@ import { pathToFileURL } from "node:url";
 import { inspect } from "node:util";
 import { expect, it } from "vitest";
 import { typed } from "../../support/typed.ts";
-import { sharedSession } from "./session.ts";
+import { ownPackages, sharedSession } from "./session.ts";
 
 const session = sharedSession({ env: typed });
 const { run, resultOf, errorOf, write } = session;
@@ -222,7 +222,7 @@ it("the type checker finds the types of a previously missing package once it is 
 });
 
 it("a cell imports a package, with its types, that %npm installs in the same cell", async () => {
-  await write(greeter("greeter"));
+  await write({ ...ownPackages, ...greeter("greeter") });
   expect(await errorOf("import { greet } from 'greeter'")).toMatch(/npm install greeter/);
   const install = "%npm install ./greeter --offline --no-audit --no-fund --loglevel=notice";
   const { result, stdout } = await run(`${install}\nimport { greet } from "greeter"\ngreet("you")`);

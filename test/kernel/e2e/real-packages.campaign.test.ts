@@ -2,15 +2,16 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { newSession, sharedSession } from "./session.ts";
+import { newSession, ownPackages, sharedSession } from "./session.ts";
 import { chartExamples } from "./chart-examples.ts";
 
 // With the packages of public notebooks, from npm's registry.
 const store = mkdtempSync(join(tmpdir(), "imports-"));
 afterAll(() => rmSync(store, { recursive: true }));
-const { run } = sharedSession({ env: { PAXOSLAB_KERNEL_IMPORTS: store } });
+const { run, write } = sharedSession({ env: { PAXOSLAB_KERNEL_IMPORTS: store } });
 
 it("%npm installs the binary of nodejs-polars, which fits the kernel's Node", async () => {
+  await write(ownPackages);
   expect((await run("%npm install nodejs-polars arquero vega-lite-api")).error).toBeUndefined();
   const { result, error } = await run(`import pl from "nodejs-polars"; pl.DataFrame({ a: [1, 2] }).height`);
   expect([error, result]).toEqual([undefined, "2"]);
@@ -34,9 +35,11 @@ it("npm:react and npm:react-dom share one React instance, also with JSX", async 
 });
 
 it.each(chartExamples.filter((code) => code.startsWith("%npm")))(
-  "the manual's example draws in an empty folder: %s",
+  "the manual's example draws in a folder without packages: %s",
   async (code) => {
-    const { shown, error } = await (await newSession()).run(code);
+    const session = await newSession();
+    await session.write(ownPackages);
+    const { shown, error } = await session.run(code);
     expect(error).toBeUndefined();
     expect(shown.at(-1)?.[1]["image/svg+xml"]).toMatch(/<(?:rect|circle)\b/);
   },

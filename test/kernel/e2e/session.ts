@@ -42,6 +42,12 @@ export interface SessionOptions {
   readonly history?: boolean;
 }
 
+/**
+ * Write these files before `%npm install`. Otherwise npm may install into a parent folder that has a node_modules,
+ * where the kernels of all other tests would find the packages.
+ */
+export const ownPackages = { "node_modules/.keep": "" };
+
 /** A kernel in an empty folder, both gone when the test is over. */
 export async function newSession(options: SessionOptions = {}): Promise<Session> {
   const started = await start(options);

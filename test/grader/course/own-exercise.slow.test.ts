@@ -1,11 +1,12 @@
 import { cp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
+import { newProgram } from "../../../src/cli/main.ts";
 import { addExercises, Graders } from "../../../src/grader/index.ts";
 import { addCourseExercise, isPass, loadExercise } from "../../../src/judge/core/index.ts";
 import { checkFile } from "../../../src/judge/study/index.ts";
 import { judgedText } from "../../judge/core/from-text.ts";
-import { folderOfSuite } from "../../support/folders.ts";
+import { folderOfSuite, folderOfTest, writeFiles } from "../../support/folders.ts";
 
 /** The example of docs/custom-exercises.md. */
 const example = join(import.meta.dirname, "../../../docs/example-course");
@@ -40,6 +41,17 @@ describe("a custom exercise", () => {
   it("takes precedence over a built-in project with the same name", async () => {
     await addCourseExercise({ slug: "kv-server", folder, script: counterJudge });
     expect((await loadExercise("kv-server")).cases.map(({ name }) => name)).toEqual(["counts"]);
+  });
+
+  it.each(["judge.ts", "tickets.ts", "README.md"])("is protected from `grade --out`: %s", async (name) => {
+    const course = writeFiles(folderOfTest(), { "class/asha.ts": right });
+    await cp(example, course, { recursive: true });
+    const out = join(course, "tickets", name);
+    const flags = ["--exercise", "tickets", "--course", join(course, "course.yaml"), "--out", out];
+    await expect(
+      newProgram().parseAsync(["grade", join(course, "class"), ...flags], { from: "user" }),
+    ).rejects.toThrow("is one of the inputs");
+    expect(await readFile(out, "utf8")).toBe(await readFile(join(example, "tickets", name), "utf8"));
   });
 
   it("is graded in a sandbox like those of the package", async () => {

@@ -56,7 +56,7 @@ import {
 import { defaultExercises, namedExercises } from "./exercises.ts";
 import { onPlatform } from "./platform-rules.ts";
 import { readMerged, readReport } from "./stored-reports.ts";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import {
   makeFolder,
   retryWhileLocked,
@@ -78,7 +78,7 @@ export async function grade(paths: readonly string[], flags: GradeFlags): Promis
   const earlier = flags.compare === undefined ? null : await readReport(flags.compare);
   const wanted = { slugs: exercises, isSingle: isSingle(flags) };
   const students = flags.from === true ? [] : await listStudents(paths, wanted).catch(asMissingPath);
-  await protectInputs(paths, flags, wanted);
+  await protectInputs(paths, flags, wanted, course?.exercises ?? []);
   if (course !== null && flags.from !== true) rejectUnknownStudents(course, students, members ?? []);
   // A single submission is quick to judge again, so it needs no verdict file.
   const verdicts = students.flat().length > 1 ? verdictPathFor(paths, flags) : null;
@@ -117,24 +117,27 @@ export async function grade(paths: readonly string[], flags: GradeFlags): Promis
   return code;
 }
 
-/** The report may be written into a folder of submissions, but not over one of them. */
+/** The report may be written into a folder of submissions, but not over one of them, nor over a custom exercise. */
 async function protectInputs(
   paths: readonly string[],
   flags: GradeFlags,
   wanted: Parameters<typeof findSubmissions>[1],
+  customExercises: readonly string[],
 ): Promise<void> {
   const { out, format, from, compare, course, roster } = flags;
   const reports = [compare, ...(from === true ? paths : [])];
   const output = { name: "--out", path: out, mayReplace: format === "json" ? reports : [] };
   await rejectOverwriting([output], async () => {
     const submissions = from === true ? [] : (await findSubmissions(paths, wanted)).submissions;
-    const handedIn = submissions.flatMap(({ parts }) => parts.flatMap(({ path }) => handedInFiles(path)));
-    return [...paths, compare, course, roster, ...handedIn];
+    const handedIn = submissions.flatMap(({ parts }) => parts.flatMap(({ path }) => programsIn(path)));
+    const folders = customExercises.map((folder) => resolve(dirname(course!), folder));
+    const sources = folders.flatMap((folder) => [join(folder, "README.md"), ...programsIn(folder)]);
+    return [...paths, compare, course, roster, ...handedIn, ...sources];
   });
 }
 
-/** Reports that an earlier run has left in a student's folder may be replaced, so only programs and notebooks count. */
-const handedInFiles = (path: string): readonly string[] => [
+/** Reports that an earlier run has left in a folder may be replaced, so only programs and notebooks count. */
+const programsIn = (path: string): readonly string[] => [
   path,
   ...globSync("**/*.{ts,mts,js,mjs,ipynb}", { cwd: path, exclude: ["**/node_modules"] }).map((name) =>
     join(path, name),

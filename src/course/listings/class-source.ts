@@ -92,13 +92,21 @@ function importsOf(code: string): Readonly<Record<string, unknown>> {
   );
 }
 
-/** Undoes the line breaks of a compiler. */
+/** The browser's kernel begins the body of each loop with this. Copies keep it, so that their endless loops are stopped too. */
+const loopHook = / if\(__kernel__\.onIteration\(\)\);else /g;
+
+/** A string, or the space that the browser's compiler leaves of a cast, as in `f(value )`. */
+const stringOrGap = /((["'`])(?:\\.|(?!\2)[^\\])*\2)|(?<=[^\s,;]) +(?=[)\],;])/g;
+
+/** Undoes the additions, line breaks and gaps of a compiler. */
 const tidy = (code: string): string =>
   code
     .replaceAll(compiledImport, "$1")
+    .replaceAll(loopHook, "")
     .replaceAll(/^\s*\/\/.*$/gm, "")
     .replaceAll(/(?<=[([])\s*\n\s*|\s*\n\s*(?=[)\]])/g, "")
-    .replaceAll(/\s*\n\s*/g, " ");
+    .replaceAll(/\s*\n\s*/g, " ")
+    .replaceAll(stringOrGap, "$1");
 
 function linesIn({ body }: BlockStatement, text: string, depth: number): readonly Line[] {
   return body.flatMap((whole): readonly Line[] => {

@@ -54,6 +54,15 @@ test("lists the statements of each method, one on a line", () => {
   ]);
 });
 
+test("closes the gap that a removed cast leaves, but none in a string", () => {
+  const { methods } = new ClassSource(
+    classOf(`class Caster extends Process {
+      onCast({ value }) { this.decide([value , "it's (so )", '\\' ,', value ] ); }
+    }`),
+  );
+  expect(methods[0]!.lines[0]!.text).toBe(`this.decide([value, "it's (so )", '\\' ,', value]);`);
+});
+
 test("a copy without a line behaves as if it were deleted, and keeps the static fields", () => {
   expect(afterAdding(source.Class, [3]).effects).toEqual([{ kind: "persist", value: { count: 3 } }]);
   expect(afterAdding(source.copy({ without: lines[2] }), [3]).effects).toEqual([

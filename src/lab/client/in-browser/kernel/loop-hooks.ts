@@ -16,10 +16,13 @@ export function onIteration(): void {
     (Reflect.get(globalThis, loopHook) as (() => void) | undefined)?.();
 }
 
-/** Makes the body of each loop begin with a call of {@link onIteration}. */
+/**
+ * Makes the body of each loop begin with a call of {@link onIteration}. The call is a prefix without braces, so that a lesson's
+ * listing can leave it out: see `course/listings/class-source.ts`.
+ */
 export function hookLoops(script: MagicString, program: Program): void {
   const hook = ({ body }: { readonly body: Node }): void =>
-    void script.appendLeft(body.start, `{${kernelGlobal}.onIteration();`).appendLeft(body.end, "}");
+    void script.appendLeft(body.start, ` if(${kernelGlobal}.onIteration());else `);
   walk(program, {
     ForStatement: hook,
     ForInStatement: hook,

@@ -13,10 +13,12 @@ interface ChallengeProps {
   readonly dare: Dare;
   /** The address of the start page. */
   readonly home: string;
+  /** Whether the player has rules of their own to go back to. */
+  readonly hasRules: boolean;
   readonly onDone: () => void;
 }
 
-export function ChallengeGame({ dare, home, onDone }: ChallengeProps) {
+export function ChallengeGame({ dare, home, hasRules, onDone }: ChallengeProps) {
   const beat = useMemo(() => beatFor(dare), [dare]);
   const rules = (
     <ul class="program in-words" aria-label="The rules of Paxos">
@@ -27,7 +29,7 @@ export function ChallengeGame({ dare, home, onDone }: ChallengeProps) {
   );
   const leave = (
     <button type="button" class="link" onClick={onDone}>
-      {dare.moves === undefined ? "Back to your rules" : "New here? Invent Paxos in five rounds"}
+      {hasRules ? "Back to your rules" : "New here? Invent Paxos in five rounds"}
     </button>
   );
   return (

@@ -1,5 +1,5 @@
 /** "Beat the checker": five rounds of attack and repair, the finale, and the challenges. */
-import { useRef, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { labUrl } from "../../../course/levels/index.ts";
 import { openingLevel, openingTitle, rounds } from "../../../course/repair/index.ts";
 import type { Dare } from "../../../course/repair/play/index.ts";
@@ -47,15 +47,20 @@ function Game({ onWin, next, home = labUrl, dare: linked }: LevelProps) {
     saveLevel(openingLevel, { best: rounds.length });
     onWin?.();
   };
+  useEffect(() => {
+    // A reload during the last round's test has skipped its end.
+    if (round === rounds.length && !isLevelWon(savedGames(), openingLevel)) win();
+  }, []);
   function screen() {
-    if (dare) return <ChallengeGame {...{ dare, home }} onDone={() => setDare(undefined)} />;
+    if (dare)
+      return (
+        <ChallengeGame {...{ dare, home }} hasRules={repairs.length > 0} onDone={() => setDare(undefined)} />
+      );
     if (round === rounds.length) {
       const onChange = (changed: readonly SavedRepair[]): void => {
         keep(changed);
         setIsFresh(false);
         if (changed.length === 0) setRound(0);
-        // A reload during the last round's test has skipped its end.
-        else if (!isLevelWon(savedGames(), openingLevel)) win();
       };
       return (
         <LazyFinale

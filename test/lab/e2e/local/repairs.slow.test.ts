@@ -171,6 +171,19 @@ describeInBrowser("Beat the checker", {}, () => {
     await stranger.game.see("round 1 of 5");
   });
 
+  test("offers a stranger the five rounds from a challenge's link that has no score", async () => {
+    const { open, game } = await visit();
+    await open("/#without-promise");
+    await game.press("New here? Invent Paxos in five rounds");
+    await game.see("round 1 of 5");
+  });
+
+  test("records the win of a player who left after the fifth rule had passed, but before its round had ended", async () => {
+    const { game, stored } = await visit({}, { 0: { ...afterRounds(5)[0], best: null } });
+    await game.see("Then 227 turned up.");
+    await expect.poll(stored).toMatchObject({ 0: { best: 5 } });
+  });
+
   test("asks the sixth question of whoever has won five rounds, and judges a typed answer in the chamber", async () => {
     const { repairs } = afterRounds(5)[0];
     const { page, game, stored } = await visit({}, afterRounds(5));

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import type { Knob, KnobValue, KnobValues } from "../../../src/figures/knobs/knob.ts";
 import type { Cell, CodeCell } from "../../../src/kernel/ipynb/index.ts";
-import { knobsIn } from "../../../src/lab/client/outputs/parse.ts";
+import { knobsIn } from "../../../src/lab/client/outputs/declared-knobs.ts";
 
 /** What a learner can set: the knobs, by label, and a parameter in a visible cell. */
 export interface Setting {

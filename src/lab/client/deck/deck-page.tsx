@@ -5,7 +5,7 @@ import { shownOn, type Slide } from "../../shared/deck/slide.ts";
 import { lessonUrl, sectionAt } from "../address.ts";
 import { Knobs } from "../lesson/knobs.tsx";
 import type { CodeCellModel } from "../model/cell.ts";
-import { knobsIn } from "../outputs/parse.ts";
+import { knobsIn } from "../outputs/declared-knobs.ts";
 import { isPrinting, printWhenDrawn } from "../outputs/printing.ts";
 import { useListeners } from "../ui/hooks.ts";
 import { BarePage, LoadError, useHost, useLoaded } from "../ui/loading.tsx";

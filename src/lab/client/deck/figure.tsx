@@ -12,7 +12,8 @@ import type { KnobRuns } from "../model/knob-runs.ts";
 import { DiagramView } from "../outputs/diagram-view.tsx";
 import { hasPlayer, withoutPlayers } from "../outputs/isolated-html.tsx";
 import { Outputs } from "../outputs/outputs.tsx";
-import { bestMime, knobsIn, mimeText } from "../outputs/parse.ts";
+import { knobsIn } from "../outputs/declared-knobs.ts";
+import { bestMime, mimeText } from "../outputs/parse.ts";
 import { PlotlyFigure } from "../outputs/plotly-figure.tsx";
 import { noOutputs } from "../outputs/reduce.ts";
 import { canvas, Fit } from "./canvas.tsx";
@@ -73,7 +74,10 @@ function OutputOnSlide({
   words,
 }: Pick<FigureProps, "title" | "clicker" | "words"> & { readonly output: Output }) {
   const data = "data" in output ? output.data : {};
-  const html = bestMime(data) === "text/html" ? limitNesting(mimeText(data["text/html"])) : "";
+  const html = useMemo(
+    () => (bestMime(data) === "text/html" ? limitNesting(mimeText(data["text/html"])) : ""),
+    [output],
+  );
   const playback = useMemo(() => (hasPlayer(html) ? withoutPlayers(html).playbacks[0] : undefined), [html]);
   const [isWritten, figure] = [words !== undefined, data[plotlyMime] as object];
   if (bestMime(data) === plotlyMime)

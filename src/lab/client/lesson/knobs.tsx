@@ -4,7 +4,7 @@ import { valueOf } from "../../../figures/index.ts";
 import type { CodeCellModel } from "../model/cell.ts";
 import type { KnobRuns } from "../model/knob-runs.ts";
 import { shownOutputs } from "../model/stored.ts";
-import { knobsIn } from "../outputs/parse.ts";
+import { knobsIn } from "../outputs/declared-knobs.ts";
 import { Button } from "../ui/controls.tsx";
 import { KnobView } from "./knob-view.tsx";
 

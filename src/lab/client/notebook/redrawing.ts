@@ -1,11 +1,8 @@
 /** Shows a cell's outputs for other values of its knobs. As in the lab, the notebook keeps the outputs that it had. */
-import { knobMime, type Knob, type KnobValue, type KnobValues, type Rerun } from "../../../figures/index.ts";
-import type { Output } from "../../host/lessons.ts";
+import type { Knob, KnobValue, KnobValues, Rerun } from "../../../figures/index.ts";
+import { knobOf, knobsIn } from "../outputs/declared-knobs.ts";
 import { rerunCell } from "./kernel-socket.ts";
 import { outputView } from "./output-view.ts";
-
-const knobOf = (output: Output): Knob | undefined =>
-  "data" in output ? (output.data[knobMime] as Knob | undefined) : undefined;
 
 /** The knobs of one cell are separate outputs with separate scripts. They share one of these, in the first of them. */
 export class Redrawing {
@@ -50,7 +47,7 @@ export class Redrawing {
       const outputs = await rerunCell(this.#rerun, values);
       // One knob's range may depend on another's value. A cell that fails may not have reached all of its knobs.
       if (!outputs.some((output) => output.output_type === "error")) this.#knobs.clear();
-      this.add(...outputs.flatMap((output) => knobOf(output) ?? []));
+      this.add(...knobsIn(outputs));
       (this.#show ??= outputView(this.#area, this.#results))(outputs.filter((output) => !knobOf(output)));
       for (const child of this.#area.children)
         if (!child.contains(this.#results)) (child as HTMLElement).style.display = "none";

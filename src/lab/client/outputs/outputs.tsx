@@ -4,7 +4,8 @@ import { useContext, useLayoutEffect, useMemo, useRef, useState } from "preact/h
 import type { ErrorOutput, MimeBundle, Output } from "../../host/lessons.ts";
 import { isRecord } from "../../../text/index.ts";
 import { type OutputState, excerpt } from "./reduce.ts";
-import { knobOf, tracebackParts, type FrameLine, type TracebackPart, bestMime, mimeText } from "./parse.ts";
+import { knobOf } from "./declared-knobs.ts";
+import { tracebackParts, type FrameLine, type TracebackPart, bestMime, mimeText } from "./parse.ts";
 import {
   createMarkdown,
   levelIn,
@@ -130,20 +131,28 @@ function Line({ line: { number, code, isMarked } }: { readonly line: FrameLine }
   );
 }
 
+function textToDraw(data: MimeBundle, mime: string | undefined): string {
+  if (mime === undefined || mime.endsWith("+json")) return "";
+  // A diagram reads and checks its own HTML.
+  if (mime === "text/html" && data[diagramMime] !== undefined) return "";
+  const text = mimeText(data[mime]);
+  return mime === "text/html" || mime === "image/svg+xml" ? limitNesting(text) : text;
+}
+
 /** A displayed value, in the richest of its MIME types. */
 function Rich({ data, metadata }: { readonly data: MimeBundle; readonly metadata: JsonObject }) {
   const mime = bestMime(data);
+  const text = useMemo(() => textToDraw(data, mime), [data]);
   if (mime === undefined) return <Unsupported types={Object.keys(data)} />;
-  const text = mime.endsWith("+json") ? "" : mimeText(data[mime]);
   switch (mime) {
     case plotlyMime:
       return <PlotlyFigure figure={data[mime]} />;
     case "text/html":
       if (data[diagramMime] !== undefined) return <DiagramView data={data} />;
       if (levelIn(text) !== null) return <LevelOutput number={levelIn(text)!} />;
-      return hasPlayer(text) ? <CourseHtml html={limitNesting(text)} /> : <Html html={limitNesting(text)} />;
+      return hasPlayer(text) ? <CourseHtml html={text} /> : <Html html={text} />;
     case "image/svg+xml":
-      return <Html html={limitNesting(text)} />;
+      return <Html html={text} />;
     case "image/png":
     case "image/jpeg":
     case "image/gif":

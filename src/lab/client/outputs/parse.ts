@@ -1,6 +1,5 @@
 import { plotlyMime, tracesBeyondCartesian } from "../../../kernel/worker/display/browser.ts";
 import type { MimeBundle, Output } from "../../host/lessons.ts";
-import { type Knob, knobMime } from "../../../figures/index.ts";
 import type { LayoutAxis } from "plotly.js";
 
 /** The MIME types that the page can render, richest first. */
@@ -43,22 +42,6 @@ export const mayLoadLate = (output: Output): boolean =>
 export function mimeText(value: unknown): string {
   if (Array.isArray(value)) return value.join("");
   return typeof value === "string" ? value : JSON.stringify(value, null, 2);
-}
-
-/** The knob that an output declares, or null for an ordinary output. */
-export function knobOf(output: Output): Knob | null {
-  if (output.output_type !== "display_data") return null;
-  return (output.data[knobMime] as Knob | undefined) ?? null;
-}
-
-/** The knobs that a cell declares, deduplicated by label. */
-export function knobsIn(outputs: readonly Output[]): readonly Knob[] {
-  const knobs = new Map<string, Knob>();
-  for (const output of outputs) {
-    const knob = knobOf(output);
-    if (knob) knobs.set(knob.label, knob);
-  }
-  return [...knobs.values()];
 }
 
 /** A part of a traceback: a message or a code frame. */

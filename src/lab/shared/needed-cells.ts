@@ -13,7 +13,7 @@ import { maxCellLength } from "./cells.ts";
 import { parser } from "@lezer/javascript";
 import murmurhash from "murmurhash";
 
-const typescript = parser.configure({ dialect: "ts" });
+export const typescript = parser.configure({ dialect: "ts" });
 type SyntaxNode = ReturnType<typeof typescript.parse>["topNode"];
 
 /** The top-level names that a cell declares and the names that it refers to. */

@@ -22,6 +22,7 @@ import {
 import type { MergeBase } from "./course-texts.ts";
 import { earlierWorkId, withEarlierWork, type History, type Need } from "./earlier-work.ts";
 import { isImport, namesOfCell } from "./needed-cells.ts";
+import { breaksCalls } from "./signatures.ts";
 import { isSimilar } from "./similar-texts.ts";
 
 export interface Update {
@@ -68,25 +69,20 @@ export function placeCells(update: Update): Placement {
   for (const [index, theirs] of lesson.entries()) {
     const own = mine.get(theirs.id);
     const below = lesson.slice(index + 1);
-    const edits = own && own.source !== theirs.source && !base.isOriginal(own.id, own.source) ? [own] : [];
-    const isTask = isWrittenByLearner(theirs, lesson);
-    const isChanged = !base.isOriginal(theirs.id, theirs.source);
-    const aside: IdentifiedCell[] = [];
-    let kept: IdentifiedCell | undefined;
-    // Earlier releases set a solution aside after any change to its stub, so one of those versions may return to its task.
-    for (const cell of [...edits, ...(versions.get(theirs.id) ?? [])]) {
-      const stays = kept === undefined && (isTask || (cell === own && !isChanged));
-      const version = { ...theirs, id: cell.id, source: cell.source };
-      const imports = stays && isTask ? importsFor(version, theirs) : "";
-      const above = [...cells, { ...theirs, source: imports }];
-      const isSameType = cell !== own || own.cell_type === theirs.cell_type;
-      if (!isSameType || !fits(version, { above, below, history, theirs, isRewritten: !stays }))
-        displaced.add(cell);
-      else if (stays) kept = { ...theirs, source: imports + cell.source };
-      else aside.push(cell === own ? asRaw(own, newId(`${replacedPrefix}${own.id}`)) : cell);
-      if (cell === own && !stays && !displaced.has(own)) replaced.push(own.id);
-    }
-    cells.push(kept ?? theirs, ...aside);
+    const edit =
+      own && own.source !== theirs.source && !base.isOriginal(own.id, own.source) ? own : undefined;
+    const { kept, aside, misfits } = sortVersions(
+      edit,
+      versions.get(theirs.id) ?? [],
+      { above: cells, below, theirs },
+      update,
+    );
+    for (const cell of misfits) displaced.add(cell);
+    if (edit && aside.includes(edit)) replaced.push(edit.id);
+    cells.push(
+      kept,
+      ...aside.map((cell) => (cell === edit ? asRaw(cell, newId(`${replacedPrefix}${cell.id}`)) : cell)),
+    );
     placeFollowers(theirs.id, below);
   }
   const moved = copy.filter((cell) => displaced.has(cell));
@@ -95,6 +91,35 @@ export function placeCells(update: Update): Placement {
     replaced,
     displaced: moved.map(({ id }) => id),
   };
+}
+
+/**
+ * Decides which text a lesson cell gets. The learner's other versions of it are set aside below it, unless they no longer fit there.
+ *
+ * @param setAside may return to their task, because earlier releases set a solution aside after any change to its stub.
+ */
+function sortVersions(
+  edit: IdentifiedCell | undefined,
+  setAside: readonly IdentifiedCell[],
+  { above, below, theirs }: Required<Pick<Surroundings, "above" | "below" | "theirs">>,
+  { lesson, base, history }: Update,
+): { kept: IdentifiedCell; aside: IdentifiedCell[]; misfits: IdentifiedCell[] } {
+  const isTask = isWrittenByLearner(theirs, lesson);
+  const isChanged = !base.isOriginal(theirs.id, theirs.source);
+  const aside: IdentifiedCell[] = [];
+  const misfits: IdentifiedCell[] = [];
+  let kept: IdentifiedCell | undefined;
+  for (const cell of edit ? [edit, ...setAside] : setAside) {
+    const stays = kept === undefined && (isTask || (cell === edit && !isChanged));
+    const version = { ...theirs, id: cell.id, source: cell.source };
+    const imports = stays && isTask ? importsFor(version, theirs) : "";
+    const place = { above: [...above, { ...theirs, source: imports }], below, history, theirs };
+    const isSameType = cell !== edit || cell.cell_type === theirs.cell_type;
+    if (!isSameType || !fits(version, { ...place, isRewritten: !stays })) misfits.push(cell);
+    else if (stays) kept = { ...theirs, source: imports + cell.source };
+    else aside.push(cell);
+  }
+  return { kept: kept ?? theirs, aside, misfits };
 }
 
 /** The lines with which the stub imports names that a solution uses, and used to take from another cell. */
@@ -170,7 +195,8 @@ function fits(cell: IdentifiedCell, { above, below, history, theirs, isRewritten
   const declarerOf = (name: string) => above.findLast((one) => namesOfCell(one).declared.has(name));
   const hasLostMeaning = ({ name, statement }: Need): boolean => {
     const now = namesOfCell(declarerOf(name)).declared.get(name) ?? "";
-    return !(isImport(statement) && isImport(now)) && !isSimilar(statement, now, minSimilarity);
+    if (isImport(statement) && isImport(now)) return false;
+    return !isSimilar(statement, now, minSimilarity) || breaksCalls(statement, now);
   };
   // The learner may have overridden or removed a name on purpose, but only for code that they knew.
   const affectsNewCode = (name: string): boolean => {
@@ -186,8 +212,9 @@ function fits(cell: IdentifiedCell, { above, below, history, theirs, isRewritten
     return involved.some((one) => !history.wasBeside(one, cell));
   };
   const needed = history.needsOf(cell).filter(({ name }) => isRewritten || !original.used.has(name));
-  const changed = [...declared.keys(), ...original.declared.keys()].filter(
-    (name) => declared.has(name) !== original.declared.has(name),
-  );
+  const changed = [...declared.keys(), ...original.declared.keys()].filter((name) => {
+    const [mine, courses] = [declared.get(name), original.declared.get(name)];
+    return mine === undefined || courses === undefined || (isRewritten && breaksCalls(courses, mine));
+  });
   return !needed.some(hasLostMeaning) && !changed.some(affectsNewCode);
 }

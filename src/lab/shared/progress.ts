@@ -50,20 +50,20 @@ export function sectionProgress(
   };
 }
 
-/**
- * What an update has added, as the id of a cell for each section that is new or has a new task or listing. Sections with
- * any other new cell are `passages`, and `count` is the number of all these sections.
- *
- * @param had the ids of the cells before the update.
- */
-export function newMaterial(cells: readonly LessonCell[], had: ReadonlySet<string>) {
-  const added = {
-    sections: [] as string[],
-    tasks: [] as string[],
-    listings: [] as string[],
-    passages: [] as string[],
-    count: 0,
-  };
+/** What an update has added to a lesson, as the id of one cell for each section. */
+interface NewMaterial {
+  readonly sections: string[];
+  readonly tasks: string[];
+  readonly listings: string[];
+  /** The sections with any other new cell. */
+  readonly passages: string[];
+  /** The number of all these sections. */
+  count: number;
+}
+
+/** @param had the ids of the cells before the update. */
+export function newMaterial(cells: readonly LessonCell[], had: ReadonlySet<string>): NewMaterial {
+  const added: NewMaterial = { sections: [], tasks: [], listings: [], passages: [], count: 0 };
   for (const section of splitIntoSections(cells)) {
     const fresh = section.filter(({ id }) => !had.has(id));
     if (fresh.length === 0) continue;

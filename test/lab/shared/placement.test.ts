@@ -124,6 +124,29 @@ describe("an edited cell", () => {
     ]);
   });
 
+  describe("beside a function whose parameters the course has moved", () => {
+    const body = "{ return { name: 'store', initial, step, rule } }";
+    const old = [`code: function store(rule) ${body}`, "use: show(store(majority))"];
+    const after = [
+      `code: function store(sites, rule = majority) ${body}`,
+      "use: show(store(three, majority))",
+    ];
+
+    it("moves to the end if it calls the function", () => {
+      expect(updated(old, [old[0]!, "use: show(store(all))"], after)).toEqual([
+        ...after,
+        ...endSection,
+        `learner-earlier-${old[0]}`,
+        "learner-use: show(store(all))",
+      ]);
+    });
+
+    it("moves to the end if it declares the function", () => {
+      const edit = `${old[0]} // mine`;
+      expect(updated(old, [edit, old[1]!], after)).toEqual([...after, ...endSection, `learner-${edit}`]);
+    });
+  });
+
   it("moves to the end once a later update has removed what the version set aside needs", () => {
     const second = ["seats: const seats = 9", "start: const wards = 6"];
     const first = update(

@@ -147,11 +147,14 @@ describe(
   "a version that an update has set aside runs when it is restored",
   needs(whyNoHistory(...commits)),
   () => {
-    const rewritten = ["05-multi-paxos", "09-byzantine"];
-    const rows = sampled(cases, ({ commit, slug }) => commit === "4cf650b4" && rewritten.includes(slug));
+    // These cases are known to set versions aside, so the test cannot pass for want of any.
+    const hasVersions = ({ commit, slug }: (typeof cases)[number]) =>
+      commit === "4cf650b4" && ["05-multi-paxos", "09-byzantine"].includes(slug);
+    const rows = sampled(cases, hasVersions);
     it.each(inTurn(rows, { every: 2 }))(
       "$slug of $commit",
-      async ({ commit, lesson }) => {
+      async (row) => {
+        const { commit, lesson } = row;
         const copies = (await sourcesOf(lesson, commit)).map((old) => updatedWith(lesson, old, codeIds(old)));
         const versions = copies.flatMap(({ cells }) =>
           cells.flatMap(({ id = "", source }, index) => {
@@ -159,7 +162,7 @@ describe(
             return index > 0 && isReplacementOf(id, above) ? { id: above, source } : [];
           }),
         );
-        if (rewritten.includes(lesson.slug)) expect(versions).not.toEqual([]);
+        if (hasVersions(row)) expect(versions).not.toEqual([]);
         for (const { id, source } of versions)
           expect.soft(await errorsAfterRestoring(id, source, lesson), id).toEqual([]);
       },

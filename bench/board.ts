@@ -40,7 +40,7 @@ export async function board(): Promise<void> {
     await peer.setContent(`<!doctype html><meta charset="utf-8">${playbackHtml(playback)}`);
     await page.goto(lab.url);
     for (const { number } of sized(levels, levels.slice(0, 3))) {
-      await page.locator(`nav a[href="#level-${number}"]`).click();
+      await page.goto(new URL(`/#level-${number}`, lab.url).href);
       const times = await playLevel(page.getByRole("region", { name: `Level ${number}:` }), number);
       taps.push(...times.taps);
       steps.push(...(await stepThrough(peer)));

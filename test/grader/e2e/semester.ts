@@ -66,7 +66,8 @@ export function textOf(student: Student, homework: number, exercise: string): st
   const last = right.indexOf("{\n", right.lastIndexOf("export function")) + 2;
   const texts = {
     right,
-    partly: `${right.slice(0, last)}  throw new Error("No time left.");\n${right.slice(last)}`,
+    // The grader would flag any other exception that fails most checks, as a possible slip.
+    partly: `${right.slice(0, last)}  throw new Error("Not implemented.");\n${right.slice(last)}`,
     broken: `${right}}`,
   };
   return `${texts[student.work[homework]!.kind]}// ${student.email}\n`;

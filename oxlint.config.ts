@@ -13,6 +13,10 @@ export default defineConfig({
     "typescript/no-floating-promises": "error",
     "typescript/consistent-type-imports": "error",
     "typescript/no-unsafe-type-assertion": "off",
+    // We use `never` on purpose, for a value whose type only its producer and its consumer know.
+    "typescript/no-unsafe-never": "off",
+    // `void (await …)` keeps a callback from returning a value, and `void signal.value` subscribes to a signal.
+    "typescript/no-meaningless-void-operator": "off",
     "typescript/consistent-return": "off",
     "import/no-cycle": ["error", { ignoreTypes: false }],
     "import/no-unassigned-import": "off",
@@ -34,6 +38,8 @@ export default defineConfig({
   overrides: [
     // A stub imports what its solution will need.
     { files: ["exercises/*/*.ts"], excludeFiles: ["**/*.test.ts"], rules: { "no-unused-vars": "off" } },
+    // A test may supply only the fields that the code reads.
+    { files: ["test/**"], rules: { "typescript/no-unsafe-class-instance-assignment": "off" } },
     { files: ["src/**"], rules: { "parts/imports": "error" } },
     {
       // A function fits on one screen, with its comments.
@@ -52,11 +58,6 @@ export default defineConfig({
             message: "Draw from the seeded generator in protocols/core/random.ts.",
           },
           { object: "Date", property: "now", message: "Virtual time comes from the simulator." },
-          {
-            object: "Map",
-            property: "groupBy",
-            message: "Node 20 has none, and a notebook may run on it: groupedBy.",
-          },
         ] as never,
       },
     },

@@ -1,4 +1,3 @@
-import "./dev/new-node.js";
 import { existsSync, readdirSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { defaultServerConditions } from "vite";

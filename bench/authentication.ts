@@ -1,21 +1,16 @@
-import {
-  createHmac,
-  generateKeyPairSync,
-  sign,
-  timingSafeEqual,
-  verify,
-  type KeyPairKeyObjectResult,
-} from "node:crypto";
+import { createHmac, generateKeyPairSync, sign, timingSafeEqual, verify, type KeyObject } from "node:crypto";
 import { configure } from "safe-stable-stringify";
 import type { Authentication } from "../src/protocols/byzantine/index.ts";
+
+type KeyPair = Readonly<Record<"publicKey" | "privateKey", KeyObject>>;
 
 /**
  * Real signatures (RFC 8032), as text because messages are plain data. Each author has a key pair, and every
  * node knows the public keys.
  */
 export function ed25519(): Authentication {
-  const pairs = new Map<string, KeyPairKeyObjectResult>();
-  const pairOf = (author: string): KeyPairKeyObjectResult => {
+  const pairs = new Map<string, KeyPair>();
+  const pairOf = (author: string): KeyPair => {
     let pair = pairs.get(author);
     if (pair === undefined) pairs.set(author, (pair = generateKeyPairSync("ed25519")));
     return pair;

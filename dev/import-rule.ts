@@ -13,8 +13,8 @@ const indexFiles = "{**/index.ts,**/browser.ts,protocols/models.ts}";
 const exceptions: Readonly<Record<string, string>> = {
   // A solution may import exactly what the entry point `paxoslab/core` exports.
   "judge/core/public-core.ts": "api/core.ts",
-  // They start on an old Node, which cannot load anything else.
-  "{cli/bin,kernel/commands/kernel-bin}.ts": "platform/runtime/node.js",
+  // They may start on an old Node, which cannot load anything else.
+  "{cli/bin,kernel/commands/kernel-bin}.ts": "platform/runtime/node-version.js",
   // The cell process must start quickly, and some of its modules also run in a browser.
   "kernel/**": "platform/**",
   // The search does not wait for its second thread, which must therefore load as little as possible.

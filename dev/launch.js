@@ -1,5 +1,5 @@
 // @ts-check
-// Runs a script or a tool of this clone on a Node that is new enough, and makes its child processes find that Node too:
+// Runs a script or a tool of this clone after checking the version of Node and the installation:
 //
 //   node dev/launch.js dev/build.ts        a file, after any options for Node
 //   node dev/launch.js vitest run          the command of a development dependency
@@ -7,9 +7,10 @@
 // All npm scripts start here. This file is plain JavaScript, because an old Node cannot load TypeScript.
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { ensureNewNode, runInstead, unavailableExitCode } from "../src/platform/runtime/node.js";
+import { exitIfNodeIsOld, unavailableExitCode } from "../src/platform/runtime/node-version.js";
 
-await ensureNewNode({ forChildren: true });
+exitIfNodeIsOld();
+const { runInstead } = await import("../src/platform/runtime/node.ts");
 const { findManifest, incompleteInstallation } = await import("../src/platform/runtime/installation.ts");
 
 const problem =

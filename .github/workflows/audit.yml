@@ -21,6 +21,6 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       # The libraries that the build bundles into dist are devDependencies, so those have to be included.
       - run: npm audit --package-lock-only --include=dev

@@ -25,7 +25,7 @@ jobs:
     timeout-minutes: 360
     # The same machine as in check.yml, which gives the reasons.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --privileged --init --shm-size 2g
     env:
       HOME: /root

@@ -27,7 +27,7 @@ jobs:
       cancel-in-progress: true
     container:
       # .ci/run is written for Debian, and for the oldest Node that the README names.
-      image: node:20-bookworm
+      image: node:26-bookworm
       # The grader's tests need namespaces. The kernel's tests need a first process that collects ended ones.
       options: --privileged --init --shm-size 2g
     env:

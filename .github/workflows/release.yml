@@ -63,7 +63,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       - run: npm pack && mv "paxoslab-${TAG#v}.tgz" paxoslab.tgz
         env:

@@ -33,7 +33,7 @@ jobs:
         id: pages
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       - name: Build the site, with course.yaml if there is one
         run: |

@@ -1,4 +1,4 @@
-# Runs the quick tests and one lesson on Windows and macOS. Node 22 also exercises the download of Node 24.
+# Runs the quick tests and one lesson on Windows and macOS.
 # Nothing waits for this workflow: docs/contributing.md says when to change that.
 name: Windows and macOS
 
@@ -16,7 +16,6 @@ jobs:
       fail-fast: false
       matrix:
         os: [windows-latest, macos-latest]
-        node: [22, 24]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
@@ -26,7 +25,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
       - run: npm ci
       - run: node dist/cli/bin.js run notebooks/02-single-decree.ipynb
       - run: npm test

@@ -16,7 +16,7 @@ spec:
       restartPolicy: OnFailure
       containers:
         - name: shard
-          # An image of yours with Node 24, in whose working directory this package is installed.
+          # An image of yours with Node 26, in whose working directory this package is installed.
           image: paxoslab:latest
           env:
             - name: SHARDS

@@ -1,5 +1,5 @@
 # The lab of one user. Build it in the folder that holds the file that `npm pack` has made.
-FROM node:24-slim
+FROM node:26-slim
 
 COPY paxoslab-*.tgz /tmp/
 RUN npm install --global /tmp/paxoslab-*.tgz && rm /tmp/paxoslab-*.tgz

@@ -15,7 +15,7 @@ spec:
       automountServiceAccountToken: false
       containers:
         - name: grade
-          image: node:24
+          image: node:26
           workingDir: /class
           command: ["bash", "-c"]
           args:

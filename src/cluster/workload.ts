@@ -4,7 +4,7 @@ import {
   type AnySpecification,
   type ObjectName,
 } from "../engine/history/index.ts";
-import { type Random, groupedBy } from "../protocols/core/index.ts";
+import { type Random } from "../protocols/core/index.ts";
 import type { Servers } from "../tools/protocol-file/servers.ts";
 
 /** Generates the commands that clients send. */
@@ -133,7 +133,7 @@ export function customWorkload({ commands, specification, operationOf, resultOf 
   const { object = null, field = "" } = valueFields[specification.name] ?? {};
   const samples = commands as readonly Command[];
   // Every kind of command is equally likely.
-  const kinds = [...groupedBy(samples, ({ kind }) => kind).values()];
+  const kinds = [...Map.groupBy(samples, ({ kind }) => kind).values()];
   let count = 0;
   const withFreshValue = (sample: Command): Command =>
     field in sample ? { ...sample, [field]: freshValue(sample[field], ++count) } : sample;

@@ -1,4 +1,4 @@
-import { groupedBy, type Name, type Phrasebook, type ProtocolTypes } from "../protocols/core/index.ts";
+import { type Name, type Phrasebook, type ProtocolTypes } from "../protocols/core/index.ts";
 import { cardOf } from "./playback/cards.ts";
 import type { Letter, Move, Playback, PlayerCard, Sent } from "./playback/data.ts";
 
@@ -124,7 +124,7 @@ const sentBy = (sent: readonly number[], letters: ExplorerData["letters"]): numb
 
 /** The multiset difference of two lists. */
 function multisetDifference(items: readonly number[], others: readonly number[]): readonly number[] {
-  const left = new Map([...groupedBy(others, (item) => item)].map(([item, all]) => [item, all.length]));
+  const left = new Map([...Map.groupBy(others, (item) => item)].map(([item, all]) => [item, all.length]));
   return items.filter((item) => {
     const count = left.get(item) ?? 0;
     left.set(item, count - 1);

@@ -15,7 +15,7 @@
 
 import { closeSync, openSync, readSync } from "node:fs";
 import type { Duplex } from "node:stream";
-import { removeTemporary } from "../platform/runtime/locked-files.js";
+import { removeTemporary } from "../platform/runtime/locked-files.ts";
 
 const headerBytes = 4;
 

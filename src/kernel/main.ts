@@ -8,7 +8,7 @@ import {
 } from "./messaging/connection.ts";
 import { log } from "./host/log.ts";
 import { kernelIdVariable } from "./worker/protocol.ts";
-import { environmentOfOwnNode } from "../platform/runtime/node.js";
+import { environmentOfOwnNode } from "../platform/runtime/node.ts";
 
 /**
  * The entry point of the kernel's process: `node main.js CONNECTION_FILE`, as in the argv of its kernelspec.

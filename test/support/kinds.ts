@@ -1,5 +1,4 @@
-// Node 20 has no globSync to import by name, and it loads this file with vitest.config.ts before it restarts on Node 24.
-import fs from "node:fs";
+import { globSync } from "node:fs";
 import { join } from "node:path";
 
 export type Kind = "quick" | "slow" | "campaign";
@@ -23,9 +22,9 @@ export const kindsOfMode: Readonly<Record<string, readonly Kind[] | undefined>> 
 
 /** Every test file, relative to the repository and with forward slashes. */
 export function testFiles(): readonly string[] {
-  return fs
-    .globSync("{test,exercises}/**/*.test.ts", { cwd: join(import.meta.dirname, "../..") })
-    .map(withSlashes);
+  return globSync("{test,exercises}/**/*.test.ts", { cwd: join(import.meta.dirname, "../..") }).map(
+    withSlashes,
+  );
 }
 
 /**

@@ -14,6 +14,7 @@ export {
 } from "../../protocols/core/index.ts";
 
 // Internal
+export { /** @internal */ groupedBy } from "../deprecated/core.ts";
 export {
   /** @internal */ and,
   /** @internal */ answerClients,
@@ -24,7 +25,6 @@ export {
   /** @internal */ enqueued,
   /** @internal */ executeOnce,
   /** @internal */ fromIndex,
-  /** @internal */ groupedBy,
   /** @internal */ hasNoClients,
   /** @internal */ initialCopy,
   /** @internal */ isSparseArray,

@@ -1,6 +1,5 @@
 /** Charts of parameter sweeps that are kept for notebooks from earlier releases. */
 import type { Data } from "plotly.js";
-import { groupedBy } from "../../protocols/core/index.ts";
 import type {
   Measures,
   Point,
@@ -49,7 +48,7 @@ export function sweepStrip(sweep: Sweep, options: StripOptions<string, string>):
   const formatValue = (name: string, value: Value): string => formatParameter(name, value, words);
   const series = seriesOf(sweep, x, formatValue);
   const nameOf = seriesNames(sweep, x, formatValue);
-  const runs = groupedBy(sweep.runs, ({ parameters }) => nameOf(parameters));
+  const runs = Map.groupBy(sweep.runs, ({ parameters }) => nameOf(parameters));
   const values = sweep.parameters[x] as readonly Value[];
   const xTitle = withUnit(words[x] ?? { title: x });
   const lanes = series.map((entry, index): Lane => ({

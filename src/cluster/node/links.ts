@@ -98,7 +98,7 @@ export function frame(data: unknown): Buffer {
 /** Calls `onFrame` for each frame that arrives. A connection that sends invalid JSON is closed. */
 export function onFrames(socket: Socket, onFrame: (data: unknown) => void): void {
   let rest = Buffer.alloc(0);
-  socket.on("data", (chunk) => {
+  socket.on("data", (chunk: Buffer<ArrayBuffer>) => {
     const bytes = rest.length === 0 ? chunk : Buffer.concat([rest, chunk]);
     let at = 0;
     while (bytes.length - at >= 4) {

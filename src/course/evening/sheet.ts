@@ -3,7 +3,6 @@ import { historyOf, observersSheet, type Box, type Column, type Sheet } from "..
 import {
   compareBallots,
   formatBallot,
-  groupedBy,
   majority,
   nodes,
   sameBallot,
@@ -133,7 +132,7 @@ function merged(sheet: Sheet, focus?: string): Sheet {
     }),
   }));
   const hasFault = ([line]: typeof lines): number => Number(line!.boxes.some(({ fault }) => fault));
-  const groups = [...groupedBy(lines, ({ row, boxes }) => JSON.stringify([row, boxes])).values()].toSorted(
+  const groups = [...Map.groupBy(lines, ({ row, boxes }) => JSON.stringify([row, boxes])).values()].toSorted(
     (a, b) => hasFault(b) - hasFault(a) || b.length - a.length,
   );
   const shown = groups

@@ -1,4 +1,4 @@
-import { groupedBy, type NodeId, type ProtocolTypes } from "../../protocols/core/index.ts";
+import { type NodeId, type ProtocolTypes } from "../../protocols/core/index.ts";
 import { simulate, type Run, type Setup, type Trace, type TraceEvent } from "../../engine/sim/index.ts";
 
 /** A named, repeatable run: options in, a trace and a summary out. */
@@ -122,7 +122,7 @@ export const sumOf = <T>(items: readonly T[], valueOf: (item: T) => number): num
 
 /** Counts the occurrences of each string, in order of first appearance. */
 export const tally = (strings: readonly string[]): readonly (readonly [string, number])[] =>
-  [...groupedBy(strings, (text) => text)].map(([text, all]) => [text, all.length]);
+  [...Map.groupBy(strings, (text) => text)].map(([text, all]) => [text, all.length]);
 
 type SendEvent<V extends ProtocolTypes> = TraceEvent<V> & { readonly kind: "send" };
 

@@ -1,5 +1,5 @@
 // Sets the initial value of an object, which a history does not record.
-import { dataKey, groupedBy, sameData } from "../../protocols/core/index.ts";
+import { dataKey, sameData } from "../../protocols/core/index.ts";
 import {
   checkLinearizability,
   type LinearizabilityOptions,
@@ -50,7 +50,7 @@ export function withUnknownInitial(
       `--unknown-initial is for registers and maps, but this history is checked as ${object}.`,
     );
   const chosen = new Map<string, unknown>();
-  for (const [key, ofKey] of groupedBy(
+  for (const [key, ofKey] of Map.groupBy(
     calls,
     ({ operation }) => specification.partition?.(operation) ?? "",
   )) {

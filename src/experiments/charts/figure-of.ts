@@ -1,5 +1,4 @@
 import type { Data } from "plotly.js";
-import { groupedBy } from "../../protocols/core/index.ts";
 import type { Measures, Plot, Point, Spread, Sweep } from "../sweeps/index.ts";
 import {
   type Cell,
@@ -154,7 +153,7 @@ function groupSamples(
   words: ParameterLabels,
 ): readonly Sample[] {
   const varying = varyingIn(parameters);
-  const groups = groupedBy(runs, (run) =>
+  const groups = Map.groupBy(runs, (run) =>
     varying.map((name) => formatParameter(name, run.parameters[name]!, words)).join(", "),
   );
   return [...groups].map(([name, runs]) => {

@@ -1,4 +1,3 @@
-import { groupedBy } from "../../protocols/core/index.ts";
 import type { Estimate, Grid, MeasureSummary, ParameterWords, Point, Sweep, Value } from "../sweeps/index.ts";
 import type { Data, ErrorBar } from "plotly.js";
 import { lineStyle, seriesStyle, translucent } from "../../figures/index.ts";
@@ -37,7 +36,7 @@ export function seriesOf(
   formatEstimate: (name: string, value: Value) => string,
 ): readonly Series[] {
   const nameOf = seriesNames(sweep, x, formatEstimate);
-  const groups = groupedBy(sweep.summary, ({ parameters }) => nameOf(parameters));
+  const groups = Map.groupBy(sweep.summary, ({ parameters }) => nameOf(parameters));
   return [...groups].map(([name, points]) => ({
     name,
     points: points.map(({ parameters, measures }) => ({ x: parameters[x] as Value, measures })),

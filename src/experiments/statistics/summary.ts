@@ -1,7 +1,6 @@
-import { groupedBy } from "../../protocols/core/index.ts";
 import type { Grid, Measure, Measures, Point } from "../sweeps/experiment.ts";
 import { pointsOf, type RunResult } from "../sweeps/plan.ts";
-import jStat from "jstat";
+import * as jStat from "jstat";
 
 /** The summary of the runs at one point of the grid. */
 export interface PointSummary<P extends Point = Point, M extends Measures = Measures> {
@@ -34,7 +33,7 @@ export function summarise<P extends Point, M extends Measures>(
   { parameters, measures }: { readonly parameters: Grid<P>; readonly measures: M },
   runs: readonly RunResult<P, M>[],
 ): readonly PointSummary<P, M>[] {
-  const groups = groupedBy(runs, ({ parameters }) => JSON.stringify(Object.values(parameters)));
+  const groups = Map.groupBy(runs, ({ parameters }) => JSON.stringify(Object.values(parameters)));
   return pointsOf(parameters).flatMap((point) => {
     const here = groups.get(JSON.stringify(Object.values(point)));
     return here === undefined ? [] : [summarisePoint(point, measures, here)];

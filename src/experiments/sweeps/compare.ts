@@ -1,9 +1,8 @@
-import { groupedBy } from "../../protocols/core/index.ts";
 import { SweepError, type Measures, type Point, type Value } from "./experiment.ts";
 import type { RunResult } from "./plan.ts";
 import { estimateMean, estimateShare, type Estimate } from "../statistics/summary.ts";
 import type { Sweep } from "./sweep.ts";
-import jStat from "jstat";
+import * as jStat from "jstat";
 
 /** The measurements of two designs with the same seed. */
 export type Pair = readonly [first: number, second: number];
@@ -145,8 +144,8 @@ function compareRuns<P extends Point, M extends Measures>(
   first: readonly RunResult<P, M>[],
   second: readonly RunResult<P, M>[],
 ): readonly Comparison<P, M>[] {
-  const others = groupedBy(second, pointKey);
-  return [...groupedBy(first, pointKey)].flatMap(([key, runs]) => {
+  const others = Map.groupBy(second, pointKey);
+  return [...Map.groupBy(first, pointKey)].flatMap(([key, runs]) => {
     const bySeed = new Map(others.get(key)?.map((run) => [run.seed, run]));
     const both = runs.flatMap((run) => {
       const other = bySeed.get(run.seed);

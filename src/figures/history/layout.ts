@@ -1,4 +1,3 @@
-import { groupedBy } from "../../protocols/core/index.ts";
 import { textWidth } from "../space-time/svg.ts";
 import type { Bar, HistoryFault, HistoryView } from "./view.ts";
 
@@ -144,7 +143,7 @@ function placeLinearizationPoints(
   step: number,
 ): ReadonlyMap<Bar, number> {
   const inOrder = bars.filter(({ point }) => point !== null).sort((a, b) => a.point!.rank - b.point!.rank);
-  const atMoment = groupedBy(inOrder, ({ point }) => point!.at);
+  const atMoment = Map.groupBy(inOrder, ({ point }) => point!.at);
   return new Map(
     [...atMoment].flatMap(([at, simultaneous]) =>
       simultaneous.map(

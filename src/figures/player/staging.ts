@@ -5,7 +5,6 @@
 import { muted } from "../../engine/check/index.ts";
 import { endOfStep, type StepTaken } from "../../engine/sim/index.ts";
 import {
-  groupedBy,
   sameData,
   seconds,
   type Protocol,
@@ -33,7 +32,7 @@ export function staged<V extends ProtocolTypes>(
   const { events, names } = run.trace;
   const anomalies = new Anomalies(run.trace, run.steps);
   const taken = new Map(run.steps.map((step) => [step.event, step]));
-  const byNode = groupedBy(run.steps, ({ node }) => node);
+  const byNode = Map.groupBy(run.steps, ({ node }) => node);
   const skipped = skippedMessages(run, steps, options);
   const refusalIn = ({ node: self, input, before, context, transition, event }: StepTaken<V>) => {
     if (input.kind !== "message" || protocol === undefined) return undefined;

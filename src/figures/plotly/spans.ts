@@ -1,4 +1,4 @@
-import { formatDuration, groupedBy, type Time } from "../../protocols/core/index.ts";
+import { formatDuration, type Time } from "../../protocols/core/index.ts";
 import type { PlotlyFigure } from "../figure.ts";
 import { okabeIto, hatched } from "../palette.ts";
 import { period, unitFor } from "../words.ts";
@@ -163,7 +163,7 @@ function describeSpans(spans: readonly Span[], marks: readonly SpanMark[], rows:
     const intervals = spans
       .filter((span) => span.row === row)
       .map(({ kind, from, until }) => `${kind} from ${formatDuration(from)} to ${formatDuration(until)}`);
-    const marksByKind = groupedBy(
+    const marksByKind = Map.groupBy(
       marks.filter((mark) => mark.row === row),
       ({ kind }) => kind,
     );

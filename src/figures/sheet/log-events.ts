@@ -1,6 +1,5 @@
 /** Turns a run of a log into one act for each event, and supplies what its messages only imply. */
 import {
-  groupedBy,
   sameData,
   type LogAct,
   type LogSheetLens,
@@ -65,7 +64,7 @@ export function entriesIn(event: LogEvent): readonly { readonly slot: number; re
 export function valuesIn(events: readonly LogEvent[]): readonly string[] {
   const entries = events.flatMap(entriesIn);
   const textsOf = (some: typeof entries) => distinct(some.map(({ value }) => formatValue(value, Infinity)));
-  const bySlot = [...groupedBy(entries, ({ slot }) => slot).values()].map(textsOf);
+  const bySlot = [...Map.groupBy(entries, ({ slot }) => slot).values()].map(textsOf);
   return inOrderOfHues(textsOf(entries), new Set(bySlot.filter((values) => values.length > 1).flat()));
 }
 

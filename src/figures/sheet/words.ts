@@ -1,5 +1,4 @@
 /** The words on a sheet, and the sheet in sentences for readers who cannot see it. */
-import { groupedBy } from "../../protocols/core/index.ts";
 import { capitalise, formatCount, formatList } from "../../text/index.ts";
 import { isPbft, type PbftBox, type PbftColumn } from "./pbft/sheet.ts";
 import { describeExecutions, describePbft, describePbftBox, describePbftHead } from "./pbft/words.ts";
@@ -162,7 +161,10 @@ export const describeFaultsInLog = (sheet: Sheet): readonly string[] =>
       ];
     }),
     ...[
-      ...groupedBy([...sheet.rows.keys()], (row) => slot.applied[row]?.isUnchosen && slot.applied[row].value),
+      ...Map.groupBy(
+        [...sheet.rows.keys()],
+        (row) => slot.applied[row]?.isUnchosen && slot.applied[row].value,
+      ),
     ].flatMap(([value, rows]) =>
       value === undefined
         ? []
@@ -229,12 +231,12 @@ const describePile = (piled: readonly Column[]): readonly string[] =>
       ];
 
 const describePromises = (sheet: Sheet): readonly string[] =>
-  [...groupedBy([...sheet.rows.keys()], (row) => sheet.rows[row]!.promised)].flatMap(([label, rows]) =>
+  [...Map.groupBy([...sheet.rows.keys()], (row) => sheet.rows[row]!.promised)].flatMap(([label, rows]) =>
     label === undefined ? [] : `${namesOf(rows, sheet)} promised ${label} for all slots.`,
   );
 
 function describeSlot(slot: Slot, sheet: Sheet): string {
-  const appliers = groupedBy([...sheet.rows.keys()], (row) => slot.applied[row]?.value);
+  const appliers = Map.groupBy([...sheet.rows.keys()], (row) => slot.applied[row]?.value);
   return [
     `${describeVerdict(slot, sheet)}.`,
     ...columnsIn(slot, sheet).map((index) => describeBoxes(sheet.columns[index]!, sheet)),
@@ -257,7 +259,7 @@ export function describeVerdict(slot: Slot, sheet: Sheet): string {
 }
 
 function describeBoxes(column: Column, sheet: Sheet): string {
-  const groups = groupedBy([...sheet.rows.keys()], (row) => boxInWords(row, column, sheet));
+  const groups = Map.groupBy([...sheet.rows.keys()], (row) => boxInWords(row, column, sheet));
   const contents = [...groups].map(([words, rows]) => `${namesOf(rows, sheet)}: ${words}`);
   return `${headInWords(column, sheet)}. ${contents.join("; ")}.`;
 }

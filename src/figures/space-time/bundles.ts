@@ -1,10 +1,4 @@
-import {
-  formatBallot,
-  formatDuration,
-  groupedBy,
-  type Duration,
-  type Time,
-} from "../../protocols/core/index.ts";
+import { formatBallot, formatDuration, type Duration, type Time } from "../../protocols/core/index.ts";
 import { dropLabels, roleOf, type Flight, type MessageRoles } from "../messages.ts";
 import { ballotOf, abbreviateList } from "../words.ts";
 import { uprightText, pointOnPage, type Flow } from "./layout.ts";
@@ -45,7 +39,7 @@ export function bundlesOf(
   groupOf: (node: number) => string,
   isApart: (earlier: Time, later: Time) => boolean,
 ): readonly Bundle[] {
-  const similar = groupedBy(flights, (flight) =>
+  const similar = Map.groupBy(flights, (flight) =>
     [
       groupOf(flight.from),
       flight.end.kind === "dropped" ? "" : groupOf(flight.to),
@@ -216,7 +210,7 @@ const isLost = ({ ended, fate }: Bundle): boolean => ended !== null && fate !== 
 
 /** Places the crosses so that neither they nor their counts overlap. */
 export function lossesOf(bundles: readonly Bundle[], layout: BundleLayout): readonly Loss[] {
-  const rows = groupedBy(bundles.filter(isLost), (bundle) => crossHeight(bundle, layout));
+  const rows = Map.groupBy(bundles.filter(isLost), (bundle) => crossHeight(bundle, layout));
   return [...rows].flatMap(([y, row]) => {
     const width = crossWidth + textWidth(String(countIn(row)), fontSize);
     const losses: { x: number; y: number; bundles: Bundle[] }[] = [];

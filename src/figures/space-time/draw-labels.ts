@@ -1,4 +1,4 @@
-import { formatBallot, groupedBy } from "../../protocols/core/index.ts";
+import { formatBallot } from "../../protocols/core/index.ts";
 import { ballotOf } from "../words.ts";
 import type { Arrow } from "./arrows.ts";
 import { markClass, type Mark } from "./marks.ts";
@@ -62,7 +62,7 @@ const loopsIn = (arrows: readonly Arrow[]): readonly Box[] =>
 
 /** Picks the longest arrow of each broadcast to carry its label. */
 function onePerBroadcast(arrows: readonly Arrow[], view: View): readonly Arrow[] {
-  const broadcasts = groupedBy(
+  const broadcasts = Map.groupBy(
     arrows.filter(({ flight }) => flight.from !== flight.to),
     ({ flight }) => `${flight.from} ${flight.sentAt} ${view.words.message(flight.message)}`,
   );

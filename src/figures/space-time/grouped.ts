@@ -1,4 +1,4 @@
-import { groupedBy, type Time } from "../../protocols/core/index.ts";
+import { type Time } from "../../protocols/core/index.ts";
 import { outcomeOf } from "../words.ts";
 import { bundlesOf, drawBundle, drawLosses, lossesOf, lossBounds, type Bundle } from "./bundles.ts";
 import {
@@ -112,7 +112,7 @@ function limitBundles(bundles: readonly Bundle[]): readonly [readonly Bundle[], 
 }
 
 function groupNodes(view: View, groupOf: GroupOf): readonly NodeGroup[] {
-  const groups = [...groupedBy(view.nodes, (node) => groupOf(node))].map(([name, nodes]) => ({
+  const groups = [...Map.groupBy(view.nodes, (node) => groupOf(node))].map(([name, nodes]) => ({
     name,
     nodes,
   }));

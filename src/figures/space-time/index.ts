@@ -1,4 +1,4 @@
-import { formatDuration, groupedBy, type NodeId } from "../../protocols/core/index.ts";
+import { formatDuration, type NodeId } from "../../protocols/core/index.ts";
 import type { Trace, TraceEvent } from "../../engine/sim/index.ts";
 import type { SpaceTimeFigure } from "../figure.ts";
 import { dropLabels, inProtocolOrder } from "../messages.ts";
@@ -132,7 +132,7 @@ const maxLines = 60;
 /** The run as lines of text, for hosts that cannot draw. */
 function formatSequence(view: View): string {
   const events = visibleEvents(view);
-  const broadcasts = groupedBy(events, broadcastOf);
+  const broadcasts = Map.groupBy(events, broadcastOf);
   const moments = events.flatMap((event) => {
     const description = describeEvent(event, broadcasts.get(broadcastOf(event)) ?? [], view);
     return description === null ? [] : [{ at: formatDuration(event.at), words: description }];

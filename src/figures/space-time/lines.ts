@@ -1,4 +1,4 @@
-import { groupedBy, type Duration, type NodeId, type Time } from "../../protocols/core/index.ts";
+import { type Duration, type NodeId, type Time } from "../../protocols/core/index.ts";
 import type { Trace } from "../../engine/sim/index.ts";
 import { flightsOf, type Flight } from "../messages.ts";
 import { drawArrow, placeArrow, orderSelfMessages, describeFlight, type Arrow } from "./arrows.ts";
@@ -169,7 +169,7 @@ const noteOf = ({ at, words }: Milestone, { scale }: DiagramLayout): Note => ({
 
 /** The messages that are new compared with the run before an edit, or that now have a different fate. */
 function changedSince(before: Trace, flights: readonly Flight[]): ReadonlySet<Flight> {
-  const known = groupedBy(flightsOf(before), fateOf);
+  const known = Map.groupBy(flightsOf(before), fateOf);
   return new Set(
     flights.filter((flight) => {
       const original = known.get(fateOf(flight))?.shift();

@@ -1,4 +1,3 @@
-import { groupedBy } from "../../protocols/core/index.ts";
 import type { Item } from "./frame.ts";
 import type { StageLayout } from "./layout.ts";
 
@@ -33,7 +32,7 @@ export function placeItems(
     else if (tray) added.push(item);
   }
   const byImportance = added.toSorted((a, b) => importanceOf(b) - importanceOf(a));
-  for (const [group, copies] of groupedBy(byImportance, (item) => item.group)) {
+  for (const [group, copies] of Map.groupBy(byImportance, (item) => item.group)) {
     const free = [...trays.get(copies[0]!.lane)!.keys()].filter((place) =>
       copies.every(({ lane }) => place < trays.get(lane)!.length && !trays.get(lane)![place]),
     );

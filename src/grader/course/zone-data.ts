@@ -1,6 +1,9 @@
 /** The age of Node's time zone data. Governments change their clocks at short notice, and a Node keeps the rules that it was built with. */
 
-/** The data of the Node that the package downloads. A test keeps this in step with it. */
+/** The Node that a Gradescope bundle installs. */
+export const pinnedNode = "26.15.1";
+
+/** The data of that Node. A test keeps the two in step. */
 export const currentZoneData = "2026e";
 
 /** The release of the tz database in use, such as `2026e`. */

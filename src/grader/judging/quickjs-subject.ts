@@ -17,9 +17,8 @@ export async function quickJs(): Promise<QuickJSWASMModule> {
   return newQuickJSWASMModuleFromVariant(variant as unknown as QuickJSSyncVariant);
 }
 
-/** This thread's CPU time in milliseconds, or wall-clock time if Node is too old to report it. */
+/** This thread's CPU time in milliseconds. */
 function threadTime(): number {
-  if (typeof process.threadCpuUsage !== "function") return performance.now();
   const { user, system } = process.threadCpuUsage();
   return (user + system) / 1_000;
 }

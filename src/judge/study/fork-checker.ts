@@ -3,7 +3,6 @@ import { fork, type ChildProcess } from "node:child_process";
 import { getCompileCacheDir } from "node:module";
 import { dirname } from "node:path";
 import { fileURLToPath } from "node:url";
-import { suitableNode } from "../../platform/runtime/index.ts";
 
 /** The heap limit: ten times what a check needs, yet small enough to stop a runaway solution before the machine slows down. */
 const heapMegabytes = 1024;
@@ -16,7 +15,6 @@ export function forkChecker(): ChildProcess {
   const cache = getCompileCacheDir();
   const child = fork(entry, [], {
     env: { ...process.env, ...(cache !== undefined && { NODE_COMPILE_CACHE: dirname(cache) }) },
-    execPath: suitableNode(),
     execArgv: [`--max-old-space-size=${heapMegabytes}`, "--disable-warning=ExperimentalWarning"],
     // JSON would drop the undefined fields of a trace.
     serialization: "advanced",

@@ -1,5 +1,5 @@
 import { format } from "node:util";
-import MagicString from "magic-string";
+import { MagicString } from "magic-string";
 import { parseSync, Visitor, type ObjectExpression } from "oxc-parser";
 import {
   addCourseExercise,

@@ -182,7 +182,6 @@ async function runOnce(
   let timer: ReturnType<typeof setTimeout> | undefined;
   let watch: ReturnType<typeof setInterval> | undefined;
   let runner: SolutionRunner | undefined;
-  // A notebook's kernel may run on Node 20, which has no Promise.withResolvers.
   const result = await new Promise<RunnerResult>((resolve) => {
     const stop = (sentence: string, isExhausted = false): void =>
       resolve({ kind: "ended", sentence, isExhausted });

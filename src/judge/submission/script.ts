@@ -1,4 +1,4 @@
-import MagicString from "magic-string";
+import { MagicString } from "magic-string";
 import { parseSync, Visitor, type VisitorObject, type Program } from "oxc-parser";
 
 /** The names that the instrumented script uses internally. A submission that redeclares one only harms itself. */

@@ -4,7 +4,7 @@ import { mkdtemp, writeFile } from "node:fs/promises";
 import { createServer, type AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { removeTemporary } from "../../platform/runtime/locked-files.js";
+import { removeTemporary } from "../../platform/runtime/locked-files.ts";
 import { address, sockets, type ConnectionInfo } from "../messaging/connection.ts";
 import {
   decode,

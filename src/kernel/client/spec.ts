@@ -251,7 +251,7 @@ export async function installKernelSpec(
   const { argv, displayName, language, interruptMode, env } = ownSpec();
   makeFolder(folder);
   const kernelJson = {
-    argv: [stableNodePath(folder), ...argv.slice(1)],
+    argv: [stableNodePath(), ...argv.slice(1)],
     display_name: displayName,
     language,
     interrupt_mode: interruptMode,

@@ -3,8 +3,8 @@
  * The entry point of `paxoslab-kernel` (packages/kernel). It may start on an old Node, so everything else is imported
  * after the version check.
  */
-import { ensureNewNode } from "../../platform/runtime/node.js";
+import { exitIfNodeIsOld } from "../../platform/runtime/node-version.js";
 
-await ensureNewNode();
+exitIfNodeIsOld();
 const { main } = await import("./kernel.ts");
 await main(process.argv.slice(2));

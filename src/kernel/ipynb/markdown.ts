@@ -52,7 +52,7 @@ export function createMarkdown(sanitize: (html: string) => string = (html) => ht
   const markdown = new MarkdownIt({ html: true, linkify: true, typographer: false, highlight: highlightCode })
     .use(texPlugin, (source: string, placement: Placement) => formulas.add(source, placement))
     .use(notesPlugin)
-    .use(anchor as never, {
+    .use(anchor, {
       slugify: (title: string) => knownSlugs[headings.length] ?? newSlug(title),
       getTokensText: headingText,
       permalink: anchor.permalink.linkInsideHeader({ class: "anchor", symbol: "#", placement: "after" }),

@@ -9,7 +9,7 @@
 //
 // Invariant: a cleanup runs at most once. Reaching the original unregisters the copy, and throws if the cell has
 // already been interrupted. Loops and awaits are not rewritten, so they run at full speed.
-import MagicString from "magic-string";
+import { MagicString } from "magic-string";
 import type { Node, Span, TryStatement, VariableDeclaration } from "oxc-parser";
 import { generated, kernelGlobal } from "../worker/protocol.ts";
 import { namesIn } from "./declarations.ts";

@@ -1,6 +1,6 @@
 import { createRequire } from "node:module";
 import type * as esbuild from "esbuild";
-import MagicString from "magic-string";
+import { MagicString } from "magic-string";
 import { transformSync, type TransformOptions } from "oxc-transform";
 import type { MapJson } from "../worker/protocol.ts";
 import { CellSyntaxError } from "./position.ts";

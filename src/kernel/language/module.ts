@@ -1,5 +1,5 @@
 // Compiles the local files that cells import. Loaded lazily (see modules/lazy-require.ts).
-import MagicString from "magic-string";
+import { MagicString } from "magic-string";
 import {
   parseSync,
   type ExportSpecifier,

@@ -1,4 +1,4 @@
-import type MagicString from "magic-string";
+import type { MagicString } from "magic-string";
 import type { Program } from "oxc-parser";
 import { kernelGlobal } from "../worker/protocol.ts";
 import { withoutExport } from "./declarations.ts";

@@ -13,7 +13,7 @@
  *
  * Invariant: `asWritten` undoes every change inside a function.
  */
-import MagicString from "magic-string";
+import { MagicString } from "magic-string";
 import type { CallExpression, CatchClause, Node, Program } from "oxc-parser";
 import {
   aliasOf,

@@ -11,7 +11,7 @@
  * enforced at run time instead (see worker/variables.ts).
  */
 
-import MagicString from "magic-string";
+import { MagicString } from "magic-string";
 import type { Directive, ExportDefaultDeclarationKind, Node, Program, Statement } from "oxc-parser";
 import { transformSync } from "oxc-transform";
 import { generated, kernelGlobal, type Needs } from "../worker/protocol.ts";

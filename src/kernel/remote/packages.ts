@@ -5,7 +5,7 @@ import { basename, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { readModule } from "../../platform/files/read-sync.ts";
 import { makeFolder } from "../../platform/files/disk.ts";
-import { npmCommand, parseFailure, type NpmFailure } from "../../platform/runtime/npm.js";
+import { npmCommand, parseFailure, type NpmFailure } from "../../platform/runtime/npm.ts";
 import { folderOfPackage, readManifest, typesPackageName } from "../project/packages.ts";
 import { connectionProblem, RemoteError, offlineError, type RemotePackage } from "./specifier.ts";
 import { shortHash, storeFolder } from "./fetched.ts";

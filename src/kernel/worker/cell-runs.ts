@@ -213,7 +213,7 @@ class ReplSession {
   #received: unknown;
   readonly #receiver: string;
   /**
-   * The promise of each running script. The inspector of Node 24.18 and earlier holds it only weakly, and aborts the
+   * The promise of each running script. In some releases of Node, the inspector holds it only weakly, and aborts the
    * process if it is collected before the script's result has been reported.
    */
   readonly #promises = new Map<Cell, Promise<unknown>>();

@@ -192,7 +192,7 @@ export const modulesGlobal = "__modules__";
 /** A source map in JSON. */
 export interface MapJson {
   readonly version: number;
-  readonly sources: readonly string[];
+  readonly sources: readonly (string | null)[];
   readonly names: readonly string[];
   readonly mappings: string;
 }

@@ -77,8 +77,8 @@ const installHtml = (source: string | null): string => `<section id="run-it-your
 <h2>Run it yourself</h2>
 <p>On your own machine, you also get type checking and completion as you write, and a kernel for JupyterLab and VS Code. ${
   source === null
-    ? "You need Node 20.19 or later. In the source folder, run:"
-    : "You need Node 20.19 or later, and git:"
+    ? "You need Node 26 or later. In the source folder, run:"
+    : "You need Node 26 or later, and git:"
 }</p>
 <pre><code>${source === null ? "" : `git clone ${escapeXml(source)} paxoslab\ncd paxoslab\n`}npm ci
 npm start</code></pre>

@@ -1,8 +1,8 @@
 /** The running installation: its version, its Node and its memory. */
 export { incompleteInstallation } from "./installation.ts";
-export { unavailableExitCode, runInstead, suitableNode } from "./node.js";
+export { runInstead } from "./node.ts";
+export { unavailableExitCode } from "./node-version.js";
 export { version } from "./version.ts";
-export { fallbackVersion } from "./fallback-node.js";
-export { download, NpmError, type Staging } from "./download.js";
+export { download, NpmError, type Staging } from "./download.ts";
 export { usableMemory } from "./memory.ts";
-export { removeTemporary, withRetries } from "./locked-files.js";
+export { removeTemporary, withRetries } from "./locked-files.ts";

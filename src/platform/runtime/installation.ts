@@ -30,7 +30,7 @@ export function incompleteInstallation(tools: readonly string[] = []): string | 
     if (missing === undefined) continue;
     return (
       `The installation is incomplete, because the optional package ${missing} is missing: ` +
-      "install again with npm's option --include=optional, on Node 20.19, 22.12 or later."
+      "install again with npm's option --include=optional."
     );
   }
   return undefined;

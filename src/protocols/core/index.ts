@@ -33,7 +33,6 @@ export {
   typesKey,
   unfrozenCopy,
 } from "./data/index.ts";
-export { groupedBy } from "./grouped-by.ts";
 export { requireCounts } from "./require-counts.ts";
 export { subsetsOfSize } from "./subsets.ts";
 export { type Name, type NodeId, nodes, type NodeSet, withNode } from "./nodes.ts";

@@ -2,7 +2,6 @@ import {
   emptyArray,
   endOf,
   formatBallot,
-  groupedBy,
   itemAt,
   withItem,
   type Face,
@@ -161,7 +160,7 @@ function slotMeters<S, C, R>(
   const applied = decided.flatMap(({ node, decision }) =>
     decision.kind === "applied" ? [{ node, slot: decision.slot, value: format(decision.value) }] : [],
   );
-  const slots = [...groupedBy(applied, ({ slot }) => slot).values()];
+  const slots = [...Map.groupBy(applied, ({ slot }) => slot).values()];
   const shown = slots.find((all) => all.some(({ value }) => value !== all[0]!.value)) ?? slots.at(-1) ?? [];
   return [...new Set([...values, ...shown.map(({ value }) => value)])].map((value) => {
     const replicas = new Set(shown.filter((one) => one.value === value).map(({ node }) => node));

@@ -1,5 +1,4 @@
 import {
-  groupedBy,
   unchanged,
   type Context,
   type Duration,
@@ -151,7 +150,7 @@ function splitEffects<V extends ProtocolTypes>(effects: readonly Effect<V>[], se
 function packets<V extends ProtocolTypes>(
   letters: readonly Letter<V["message"]>[],
 ): readonly { readonly kind: "send"; readonly to: NodeId; readonly message: Packet<V["message"]> }[] {
-  const byReceiver = groupedBy(letters, ({ to }) => to);
+  const byReceiver = Map.groupBy(letters, ({ to }) => to);
   return [...byReceiver].map(([to, letters]) => ({
     kind: "send",
     to,

@@ -287,20 +287,18 @@ function newViewsFrom(held: readonly ViewChange<string>[], setup: Setup): readon
     const due = rules
       .chosenBatches(viewChanges)
       .map(({ sequence, batch }) => prePrepareOf(view, sequence, batch, setup));
-    return (
-      [due, [], ...batches.map((batch) => [prePrepareOf(view, 1, batch, setup)])]
-        .map((prePrepares): NewView<string> => ({
-          kind: "new-view",
-          view,
-          viewChanges,
-          prePrepares,
-          replica: primary,
-          seal: 0,
-        }))
-        .filter((message) => rules.isJustified(message, setup))
-        // A backup ignores a new-view message whose proof is empty.
-        .map((message) => ({ ...message, viewChanges: [viewChangeOf(view, primary, [])] }))
-    );
+    return [due, [], ...batches.map((batch) => [prePrepareOf(view, 1, batch, setup)])]
+      .map((prePrepares): NewView<string> => ({
+        kind: "new-view",
+        view,
+        viewChanges,
+        prePrepares,
+        replica: primary,
+        seal: 0,
+      }))
+      .filter((message) => rules.isJustified(message, setup))
+      // A backup ignores a new-view message whose proof is empty.
+      .map((message) => ({ ...message, viewChanges: [viewChangeOf(view, primary, [])] }));
   });
   const effects = messages.flatMap((message) => [
     ...send(correct, [message]),

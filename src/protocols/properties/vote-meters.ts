@@ -1,6 +1,5 @@
 import {
   briefly,
-  groupedBy,
   withNode,
   type Glyph,
   type Meter,
@@ -38,7 +37,7 @@ export function voteMeters<V extends ProtocolTypes, Round>(
   });
   return values.map((value) => {
     const inFavour = votes.filter((vote) => vote.value === value);
-    const polls = [...groupedBy(inFavour, ({ round }) => format(round)).values()].map((poll) => {
+    const polls = [...Map.groupBy(inFavour, ({ round }) => format(round)).values()].map((poll) => {
       const { round } = poll[0]!;
       const voters = poll.reduce<NodeSet>((set, { from }) => withNode(set, from), []);
       return { round, voters, surplus: voters.length - (needed(round) ?? 0) };

@@ -2,7 +2,6 @@
 import { isWithin, successors, type Model } from "../../engine/check/index.ts";
 import {
   dataKey,
-  groupedBy,
   sameData,
   type NodeId,
   type ProtocolTypes,
@@ -94,7 +93,7 @@ function broadcastsOf<V extends ProtocolTypes>(
   const sent = steps.flatMap(({ outcome }) =>
     outcome.seen.flatMap(({ node, event }) => (event.kind === "send" ? dataKey([node, event.message]) : [])),
   );
-  return [...groupedBy(deliveries, ({ action }) => dataKey([action.from, action.message]))]
+  return [...Map.groupBy(deliveries, ({ action }) => dataKey([action.from, action.message]))]
     .map(([key, copies]) => {
       const { from, message } = copies[0]!.action;
       const receivers = copies.map(({ action }) => action.to).toSorted((a, b) => a - b);

@@ -1,5 +1,4 @@
 import {
-  groupedBy,
   mayCrash,
   runOutcome,
   SettingError,
@@ -59,7 +58,7 @@ export function inRounds(
       },
     }),
     workload() {
-      const left = groupedBy(requests, ({ node }) => node);
+      const left = Map.groupBy(requests, ({ node }) => node);
       // A number as the name of an operation picks one of the node's remaining requests. Any other name picks the first.
       return (name, node) => {
         const requests = left.get(node) ?? [];

@@ -1,5 +1,4 @@
 import {
-  groupedBy,
   milliseconds,
   type Property,
   type Protocol,
@@ -96,7 +95,7 @@ function drawRequests<V extends ProtocolTypes>(
   const from = isBurst ? random.integer(0, calm) : 0;
   const until = isBurst ? from + burstLength : calm;
   const waitsFor = requestOrder === "listed" ? "node" : "reply";
-  return [...groupedBy(requests, ({ node }) => node).values()].flatMap((own) => {
+  return [...Map.groupBy(requests, ({ node }) => node).values()].flatMap((own) => {
     const times = own.map(() => random.integer(from, until)).sort((a, b) => a - b);
     return own.map((request, index) => ({
       at: times[index]!,

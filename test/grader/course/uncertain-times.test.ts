@@ -1,8 +1,7 @@
 import { describe, expect, it, onTestFinished } from "vitest";
-import { fallbackVersion } from "../../../src/platform/runtime/index.ts";
 import { totalOf } from "../../../src/grader/class/grades.ts";
 import { doubtsAboutClass, readCourse, withCourse } from "../../../src/grader/index.ts";
-import { currentZoneData, zoneData } from "../../../src/grader/course/zone-data.ts";
+import { currentZoneData, pinnedNode, zoneData } from "../../../src/grader/course/zone-data.ts";
 import { createRandom } from "../../../src/protocols/core/index.ts";
 import { reportOf, unjudged } from "../fixtures.ts";
 
@@ -114,8 +113,8 @@ describe("the age of the time zone data", () => {
   }
   const berlin = (year: number) => `timeZone: Europe/Berlin\ndeadline: ${year}-12-01 23:59\n${penalty}`;
 
-  it.runIf(process.versions.node === fallbackVersion)(
-    "is current in the Node that the package downloads",
+  it.runIf(process.versions.node === pinnedNode)(
+    "is current in the Node that a Gradescope bundle installs",
     () => {
       expect(zoneData()).toBe(currentZoneData);
     },

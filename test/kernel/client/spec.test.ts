@@ -70,7 +70,7 @@ it("installKernelSpec writes kernel.json, and uninstallKernelSpec removes it", a
   const written = await installKernelSpec(target);
   expect(written).toBe(join(folder, "share", "jupyter", "kernels", "paxoslab"));
   expect(JSON.parse(await readFile(join(written, "kernel.json"), "utf8"))).toMatchObject({
-    argv: [stableNodePath(written), expect.stringMatching(/kernel[\\/]main\.ts$/), "{connection_file}"],
+    argv: [stableNodePath(), expect.stringMatching(/kernel[\\/]main\.ts$/), "{connection_file}"],
     interrupt_mode: "message",
     language: "typescript",
   });

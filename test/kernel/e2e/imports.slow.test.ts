@@ -64,7 +64,7 @@ it("a cell can import paxoslab, but not the kernel's own dependencies", async ()
   const cell = `import { majority } from "paxoslab/core"; import { majority as same } from "./helper.ts"; majority === same`;
   expect(await resultOf(cell)).toBe("true");
   const complaint = /Cannot find package 'magic-string'; to install it, run: npm install magic-string /;
-  expect(await errorOf(`import MagicString from "magic-string"`)).toMatch(complaint);
+  expect(await errorOf(`import { MagicString } from "magic-string"`)).toMatch(complaint);
   expect(await errorOf(`require("magic-string")`)).toMatch(complaint);
 });
 

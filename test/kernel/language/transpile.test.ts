@@ -175,8 +175,8 @@ describe("transpile with trailing braces", () => {
     ["{ a: 1, b: [1, 2] }", "({ a: 1, b: [1, 2] });"],
     ["{ a: 1 }", "({ a: 1 });"],
     ["{}", "({});"],
-    ["{ [key]() { return 1 }, ...rest } // comment", "({ [key]() { return 1; }, ...rest });"],
-    ["const x = 1 // comment\n{ a: x, b: 2 }", "let x = 1; (// comment { a: x, b: 2 });"],
+    ["{ [key]() { return 1 }, ...rest } // comment", "({ [key]() { return 1; }, ...rest }); // comment"],
+    ["const x = 1 // comment\n{ a: x, b: 2 }", "let x = 1; ( // comment { a: x, b: 2 });"],
     ["{ a: 1 }.a", "({ a: 1 }).a;"],
   ])("reads %j as an object literal: %s", (source, script) => {
     expect(inOneLine(source)).toBe(script);

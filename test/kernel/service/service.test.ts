@@ -200,7 +200,7 @@ describe("completions", () => {
     ["", "disp¦", "display"],
     ["", "console.lo¦\nfunction (", "log"],
     ["const numbers = [1]", "'😀'; numb¦", "numbers"],
-    ["", "JSON.¦", "parse"],
+    ["", "JSON.¦", "isRawJSON"],
   ])("after %j, %s: %s", async (before, marked, expected) => {
     await checkCells(before);
     const { proposals } = await complete(service, marked.replace("¦", ""), marked.indexOf("¦"));

@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { nodePackages } from "../../../src/platform/runtime/fallback-node.js";
 
 // What `npm ci` installs on each platform, read from the lock file: npm skips packages whose `os` or `cpu` is another.
 
@@ -35,16 +34,13 @@ function isFor(platform: string, name: string): boolean {
 }
 
 describe.each(platforms)("on %s", (platform) => {
-  it.each(families.filter(({ name }) => name !== "deno"))(
+  // Vite's native packages are extras for macOS and Windows.
+  it.each(families.filter(({ name }) => name !== "vite"))(
     "$name has a native binary package",
     ({ members }) => {
       expect(members.filter((name) => isFor(platform, name))).toHaveLength(1);
     },
   );
-
-  it("there is a fallback Node", () => {
-    expect(nodePackages[platform]?.name).toContain(platform.replace("win32", "win"));
-  });
 
   it("ZeroMQ has a binary, for the tests that talk to the kernel with it", () => {
     const addons = Object.keys(JSON.parse(read("node_modules/zeromq/build/manifest.json")) as object);
@@ -63,14 +59,14 @@ it("no dependency installs a command called node", () => {
   expect(Object.keys(locked).filter((path) => locked[path]!.bin?.["node"] !== undefined)).toEqual([]);
 });
 
-it("native dependencies allow Node 20.19, so that npm does not silently skip them", () => {
-  const ranges = Object.values(locked).flatMap(({ os, engines }) =>
-    os && engines?.node ? [engines.node] : [],
+it("native dependencies allow Node 26.0, so that npm does not silently skip them", () => {
+  const ranges = Object.values(locked).flatMap(({ os, cpu, engines }) =>
+    os && cpu?.[0] !== "ia32" && engines?.node ? [engines.node] : [],
   );
-  const admitsNode20 = (range: string): boolean =>
+  const admitsNode26 = (range: string): boolean =>
     [...range.matchAll(/(\^|>=) ?(\d+)(?:\.(\d+))?/g)].some(([, operator, major, minor = "0"]) =>
-      Number(major) === 20 ? Number(minor) <= 19 : operator === ">=" && Number(major) < 20,
+      Number(major) === 26 ? Number(minor) === 0 : operator === ">=" && Number(major) < 26,
     );
   expect(ranges).not.toEqual([]);
-  expect(ranges.filter((range) => !admitsNode20(range))).toEqual([]);
+  expect(ranges.filter((range) => !admitsNode26(range))).toEqual([]);
 });

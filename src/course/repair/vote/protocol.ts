@@ -1,7 +1,6 @@
 /** One vote, with five rules as parameters. With the right five, it is single-decree Paxos. */
 import {
   broadcast,
-  groupedBy,
   unchanged,
   withNode,
   type NodeId,
@@ -131,7 +130,7 @@ const isEnough = (nodes: NodeSet, { enough, members }: Setup): boolean =>
 
 /** The newest of the votes for each plan, in the order in which the plans were first reported. */
 const newestOfEachPlan = (votes: readonly Vote[]): readonly Vote[] =>
-  [...groupedBy(votes, ({ plan }) => plan).values()].map((same) =>
+  [...Map.groupBy(votes, ({ plan }) => plan).values()].map((same) =>
     same.reduce((a, b) => (b.attempt > a.attempt ? b : a)),
   );
 

@@ -1,6 +1,5 @@
 import {
   createRandom,
-  groupedBy,
   milliseconds,
   seconds,
   withNode,
@@ -141,7 +140,7 @@ function summarise(
     const votes = sent.flatMap(({ node, message }) =>
       message.kind === "2b" && message.round === round ? { node, value: message.value } : [],
     );
-    return [...groupedBy(votes, ({ value }) => value)].map(
+    return [...Map.groupBy(votes, ({ value }) => value)].map(
       ([value, all]) =>
         [value, all.reduce<NodeSet>((voters, { node }) => withNode(voters, node), [])] as const,
     );

@@ -1,6 +1,5 @@
 import {
   forServers,
-  groupedBy,
   hasOutcomes,
   sameData,
   unfrozenCopy,
@@ -189,7 +188,7 @@ export class Stepper<V extends ProtocolTypes> {
   }
 
   #repeatWithUndefinedFields(): void {
-    const byState = groupedBy(this.#recorded, ({ state }): unknown => state);
+    const byState = Map.groupBy(this.#recorded, ({ state }): unknown => state);
     const taken = ({ next, ...call }: RecordedStep<V>): TakenStep<V> => ({
       ...call,
       outcomes: next.map((outcome) => this.#transitionOf(outcome)),

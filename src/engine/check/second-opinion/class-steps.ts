@@ -3,7 +3,6 @@
 import {
   dataKey,
   eachOutcome,
-  groupedBy,
   sameData,
   TwinError,
   type BeyondData,
@@ -52,7 +51,7 @@ export class ClassSteps<V extends ProtocolTypes> {
   takeAll(nodes: readonly NodeId[], budget: number): boolean {
     const twins = this.#twins;
     const cost = (): number => twins.steps + costOfRepeat * twins.repeats;
-    const byNode = groupedBy(this.#calls.steps, ({ node }) => node);
+    const byNode = Map.groupBy(this.#calls.steps, ({ node }) => node);
     const total = nodes.reduce((sum, node) => sum + (byNode.get(node)?.length ?? 0), 0);
     for (const node of nodes) {
       const steps = byNode.get(node) ?? [];
@@ -64,8 +63,8 @@ export class ClassSteps<V extends ProtocolTypes> {
 
   #explore(node: NodeId, steps: readonly Step<V>[], isSpent: () => boolean): void {
     const starts = steps.filter(({ input }) => input.kind === "start");
-    const from = groupedBy(steps, ({ state, input }): unknown => (input.kind === "start" ? starts : state));
-    const restarts = groupedBy(starts, ({ input }) => dataKey(diskOf(input)));
+    const from = Map.groupBy(steps, ({ state, input }): unknown => (input.kind === "start" ? starts : state));
+    const restarts = Map.groupBy(starts, ({ input }) => dataKey(diskOf(input)));
     const disks = new Set<string>();
     const initial = this.#model.protocol.initial(node);
     const queue = starts.map((step) => ({ state: initial, steps: [step], disk: diskOf(step.input) }));

@@ -1,5 +1,4 @@
 import {
-  groupedBy,
   type Participation,
   type Time,
   type ProtocolTypes,
@@ -218,7 +217,7 @@ function trialStartOf<V extends ProtocolTypes>(
 function fewOnEachLink<V extends ProtocolTypes>(
   inputs: readonly PendingInput<V>[],
 ): readonly PendingInput<V>[] {
-  const links = groupedBy(inputs, (input) =>
+  const links = Map.groupBy(inputs, (input) =>
     input.kind === "arrival" ? `${input.sent.node} ${input.sent.to}` : "",
   );
   const others = links.get("") ?? [];

@@ -115,7 +115,7 @@ class Thread {
     });
     this.#worker.stdout.pipe(process.stderr, { end: false });
     this.#worker.on("message", (outcome: Outcome) => this.#outcome.resolve(outcome));
-    this.#worker.on("error", (error) => (this.#exitReason = error.message));
+    this.#worker.on("error", (error: Error) => (this.#exitReason = error.message));
     this.#worker.on("exit", () => {
       this.isAlive = false;
       this.#outcome.resolve({ error: `The worker thread died during this run: ${this.#exitReason}.` });

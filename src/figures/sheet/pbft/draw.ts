@@ -1,5 +1,4 @@
 /** Draws the rows and columns of PBFT's sheet, in which a box has one half for a prepare and one for a commit. */
-import { groupedBy } from "../../../protocols/core/index.ts";
 import { formatCount } from "../../../text/index.ts";
 import { element, round, textWidth } from "../../space-time/svg.ts";
 import { drawNames, hueIn, writerIn, type Scene } from "../columns.ts";
@@ -89,7 +88,7 @@ function drawMargins(scene: PbftScene): string {
 
 /** The columns of one view share a title. */
 function drawViews({ sheet, shown, boxWidth, gap, x }: PbftScene): string {
-  return [...groupedBy(shown, (index) => sheet.columns[index]!.view).values()]
+  return [...Map.groupBy(shown, (index) => sheet.columns[index]!.view).values()]
     .map((twins) => {
       const { label, owner } = sheet.columns[twins[0]!]!;
       const [start, span] = [x(twins[0]!), x(twins.at(-1)!) + boxWidth - x(twins[0]!)];
@@ -208,7 +207,7 @@ function drawRings({ sheet, shown, frameOf, width }: PbftScene): string {
       ring ? { ...frameOf(row, column), ...ring } : [],
     ),
   );
-  return [...groupedBy(boxes, ({ text }) => text)]
+  return [...Map.groupBy(boxes, ({ text }) => text)]
     .map(([text, frames]) => {
       const [{ x, y }, last] = [frames[0]!, frames.at(-1)!];
       const frame = { x, y, width: last.x + last.width - x, height: last.y + last.height + 4 - y };

@@ -1,5 +1,4 @@
 /** The words on PBFT's sheet, and that sheet in sentences for readers who cannot see it. */
-import { groupedBy } from "../../../protocols/core/index.ts";
 import { capitalise, formatCount, formatList } from "../../../text/index.ts";
 import { textWidth } from "../../space-time/svg.ts";
 import { distinct, type Column, type Sheet } from "../sheet.ts";
@@ -58,7 +57,7 @@ export function describeBrokenPbftRules(sheet: PbftSheet): readonly string[] {
       brokenRules.map((rule) => ({ row, words: describeRule(rule, column, sheet.quorum) })),
     ),
   );
-  return [...groupedBy(deeds, ({ words }) => words)].map(
+  return [...Map.groupBy(deeds, ({ words }) => words)].map(
     ([words, all]) => `${formatList(namesOf(distinct(all.map(({ row }) => row)), sheet))} ${words}.`,
   );
 }
@@ -77,7 +76,7 @@ export function describePbft(sheet: PbftSheet): readonly string[] {
 
 function describeColumn(column: PbftColumn, sheet: PbftSheet): string {
   const { boxes } = column;
-  const groups = groupedBy([...boxes.keys()], (row) => describePbftBox(boxes[row]!, sheet));
+  const groups = Map.groupBy([...boxes.keys()], (row) => describePbftBox(boxes[row]!, sheet));
   const contents = [...groups].map(([words, rows]) => `${formatList(namesOf(rows, sheet))}: ${words}`);
   return `${describePbftHead(column)}. ${contents.join("; ")}. ${describeExecutions(column, sheet)}`.trim();
 }

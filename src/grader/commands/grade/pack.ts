@@ -18,8 +18,8 @@ export const packGrader = (root: string, hiddenSolutions: readonly string[]): Pr
   });
 
 /**
- * Packs a built package into a tarball that npm can install. `npm pack` is of no use here, because npm 10 runs the
- * `prepare` script even with `--ignore-scripts`, and an installed package has no sources to build.
+ * Packs a built package into a tarball that npm can install. It does without `npm pack`, whose `prepack` and `prepare`
+ * scripts need sources that an installed package lacks.
  */
 export async function packPackage(root: string, isIncluded = (_file: string) => true): Promise<Uint8Array> {
   const archive = pack();

@@ -1,7 +1,7 @@
 /** The files that run the grader on Gradescope and on GitHub Actions. */
 import { join } from "node:path/posix";
 import { catalogued } from "../../../judge/core/index.ts";
-import { fallbackVersion } from "../../../platform/runtime/index.ts";
+import { pinnedNode } from "../../course/zone-data.ts";
 import { createZip, type GeneratedFile } from "./deliver.ts";
 
 /** The path of the course file within a bundle. The folders of its exercises are beside it. */
@@ -47,10 +47,10 @@ const setup = `#!/usr/bin/env bash
 # Runs once, when Gradescope builds the image. Installs Node, and the grader from the tarball beside this file.
 set -euo pipefail
 autograder="\${AUTOGRADER:-/autograder}"
-version="\${NODE_VERSION:-${fallbackVersion}}"
+version="\${NODE_VERSION:-${pinnedNode}}"
 
 apt-get update
-apt-get install -y --no-install-recommends bubblewrap ca-certificates curl util-linux xz-utils
+apt-get install -y --no-install-recommends bubblewrap ca-certificates curl libatomic1 util-linux xz-utils
 
 case "$(uname -m)" in
   x86_64) machine=x64 ;;
@@ -224,7 +224,7 @@ const preparingSteps = `\
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           # A submission's package.json must not influence the setup.
           package-manager-cache: false
       - name: Install the sandbox

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
 import { root } from "../../../../dev/places.ts";
 import manifest from "../../../../package.json" with { type: "json" };
-import { npmCommand } from "../../../../src/platform/runtime/npm.js";
+import { npmCommand } from "../../../../src/platform/runtime/npm.ts";
 import { packPackage } from "../../../../src/grader/commands/grade/pack.ts";
 import { folderOfSuite, writeFiles } from "../../../support/folders.ts";
 

@@ -31,8 +31,6 @@ describe("on the Windows build of Node, under Wine", needs(whyNoWine, whyNoBrows
   const paxoslab = async (args: readonly string[], code: number): Promise<string> =>
     outputOf(start([...cli, ...args], ownFolder), code);
 
-  let buildOutput: string;
-
   beforeAll(async () => {
     await windows.install();
     const asOnWindows = ["-c", "core.autocrlf=true", "-c", "core.symlinks=false"];
@@ -43,15 +41,9 @@ describe("on the Windows build of Node, under Wine", needs(whyNoWine, whyNoBrows
       cwd: clone,
       stdio: "pipe",
     });
-    buildOutput = await outputOf(windows.start(["cmd", "/c", "npm run prepare"], clone), 0);
+    await outputOf(windows.start(["cmd", "/c", "npm run prepare"], clone), 0);
     mkdirSync(ownFolder, { recursive: true });
   }, 30 * minutes);
-
-  test("the build starts on Node 22 and downloads Node 24", () => {
-    expect(buildOutput).toMatch(
-      /Node 22\S+ is too old, so Node 24\S+ is being downloaded once into C:\\users\\Zoë/,
-    );
-  });
 
   test("npm start serves a lab that runs, interrupts and saves cells, judges an exercise, and stops on Ctrl-C", async () => {
     const lab = start(["cmd", "/c", "npm start -- --port 0 --no-open"], clone, { hasConsole: true });

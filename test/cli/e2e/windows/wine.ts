@@ -37,7 +37,7 @@ export interface WindowsProgram {
   kill(): Promise<void>;
 }
 
-/** A Windows machine with Node 22 and nothing else. It runs one program at a time. */
+/** A Windows machine with Node 26 and nothing else. It runs one program at a time. */
 export class Windows {
   /** The user's folder, as a path of Linux. */
   readonly home: string;

@@ -124,6 +124,19 @@ function withQuestions(
   };
 }
 
+function assertWitness(
+  model: Model<Numbers>,
+  sometimes: NonNullable<typeof model.sometimes>[number],
+  witness: Script<Numbers>,
+) {
+  const { state, seen } = replayStrictly(model, witness);
+  assert(
+    "state" in sometimes
+      ? sometimes.state(state)
+      : seen.some(({ node, event }) => sometimes.event(node, event)),
+  );
+}
+
 function compareVerdicts(model: Model<Numbers>, maxStates: number) {
   const expected = reference(model, maxStates);
   const isComplete = expected.ended === "exhausted";
@@ -147,14 +160,7 @@ function compareVerdicts(model: Model<Numbers>, maxStates: number) {
     const { witness } = found.sometimes[index]!;
     if (witness === null)
       assert(found.violation !== null || expected.sometimes[index]!.witness === null, "a witness was missed");
-    else {
-      const { state, seen } = replayStrictly(model, witness);
-      assert(
-        "state" in sometimes
-          ? sometimes.state(state)
-          : seen.some(({ node, event }) => sometimes.event(node, event)),
-      );
-    }
+    else assertWitness(model, sometimes, witness);
   }
   if (found.violation !== null) {
     assert.equal(replayStrictly(model, found.violation.script).broken?.property, found.violation.property);

@@ -1,7 +1,5 @@
 import { expect, it } from "vitest";
-import { groupedBy, formatData, requireCounts } from "../../../../src/protocols/core/index.ts";
-import * as fc from "fast-check";
-import { always } from "../../../support/always.ts";
+import { formatData, requireCounts } from "../../../../src/protocols/core/index.ts";
 
 it.each([
   [
@@ -43,14 +41,5 @@ it("requireCounts accepts positive integers and Infinity", () => {
 it.each([0, -1, 1.5, Number.NaN])("requireCounts rejects %s and names the setting", (value) => {
   expect(() => requireCounts({ window: 1, snapshotEvery: value })).toThrow(
     `snapshotEvery must be a positive integer or Infinity; got ${value}.`,
-  );
-});
-
-it("groupedBy agrees with Map.groupBy", () => {
-  always(
-    fc.property(fc.array(fc.nat(20)), (numbers) => {
-      const remainder = (number: number): number => number % 3;
-      expect([...groupedBy(numbers, remainder)]).toEqual([...Map.groupBy(numbers, remainder)]);
-    }),
   );
 });

@@ -2,7 +2,6 @@ import { formatCount } from "../../../../text/index.ts";
 import {
   formatBallot,
   formatDuration,
-  groupedBy,
   majoritySize,
   type NodeId,
   type Time,
@@ -182,7 +181,7 @@ function stackByGroup(
   choices: ReadonlyMap<NodeId, string>,
 ): PlotlyFigure {
   const nodes = trace.names.map((_, node) => node);
-  const groups = [...groupedBy(nodes, (node) => groupBy(node))];
+  const groups = [...Map.groupBy(nodes, (node) => groupBy(node))];
   const values = [...new Set(choices.values()), nothing];
   const tally = (members: readonly NodeId[], value: string): number =>
     members.filter((node) => (choices.get(node) ?? nothing) === value).length;

@@ -1,4 +1,3 @@
-import { groupedBy } from "../../../../protocols/core/index.ts";
 import type { Trace } from "../../../../engine/sim/index.ts";
 import type { PlotlyFigure } from "../../../../figures/figure.ts";
 import { inProtocolOrder, messagesOf, paxosRoles } from "../../../../figures/messages.ts";
@@ -23,7 +22,7 @@ export function messagesPerCommand(
   const { title = "Messages per command", roles = paxosRoles } = options;
   const tallies = workloads.map(({ name, commands, traces }) => {
     const sent = traces.flatMap((trace) => messagesOf(trace)).filter(({ from, to }) => from !== to);
-    return { name, commands, tally: groupedBy(sent, ({ kind }) => kind), total: sent.length };
+    return { name, commands, tally: Map.groupBy(sent, ({ kind }) => kind), total: sent.length };
   });
   const kinds = inProtocolOrder(new Set(tallies.flatMap(({ tally }) => [...tally.keys()])), roles);
   const patterns = chartPatterns(kinds, roles);

@@ -5,7 +5,7 @@ import {
   withFaulty,
   type Behaviour,
 } from "../../../../protocols/byzantine/index.ts";
-import { groupedBy, milliseconds, type Duration, type NodeId } from "../../../../protocols/core/index.ts";
+import { milliseconds, type Duration, type NodeId } from "../../../../protocols/core/index.ts";
 import {
   signNewView,
   signVote,
@@ -118,7 +118,7 @@ function summarise({ trace, decisions }: Run<ResolutionHotStuff>): LockedAloneSu
     sentIn({ events }).some(
       ({ node, message }) => node === ward && message.kind === "vote" && message.view === view,
     );
-  const views = [...groupedBy(blocks, ({ view }) => view)].map(([view, deliveries]) => ({
+  const views = [...Map.groupBy(blocks, ({ view }) => view)].map(([view, deliveries]) => ({
     view,
     leader: wards[view % wards.length]!,
     refusedBy: deliveries.flatMap(({ ward }) => (hasVoted(ward, view) ? [] : wards[ward]!)),

@@ -1,5 +1,4 @@
 import {
-  groupedBy,
   milliseconds,
   type NodeId,
   type Time,
@@ -78,7 +77,7 @@ function viewChangeCost<V extends ProtocolTypes>(
 
 function measureTraffic(messages: readonly unknown[], certificates: Certificates): ReplicaTraffic {
   // A broadcast sends one message object many times, so encode it only once.
-  const copies = [...groupedBy(messages, (message) => message)];
+  const copies = [...Map.groupBy(messages, (message) => message)];
   const total = (measure: (message: unknown) => number) =>
     sumOf(copies, ([message, recipients]) => recipients.length * measure(message));
   return {

@@ -1,4 +1,4 @@
-import { nodes, groupedBy } from "../../../../protocols/core/index.ts";
+import { nodes } from "../../../../protocols/core/index.ts";
 import { variationsOf, inPlaceOf } from "../../../core/exercise.ts";
 import {
   backupsOf,
@@ -251,7 +251,7 @@ export const viewChangeMutants = variationsOf(reference, {
     "uses only the view change with the latest checkpoint": (changes) =>
       reference.ordersOf(changes.toSorted((a, b) => b.stable - a.stable).slice(0, 1)),
     "orders a sequence number once for each certificate": (changes) => {
-      const reports = groupedBy(
+      const reports = Map.groupBy(
         changes.flatMap(({ prepared }) => prepared),
         ({ sequence }) => sequence,
       );

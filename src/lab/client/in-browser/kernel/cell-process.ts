@@ -34,7 +34,7 @@ import * as templates from "../../../../kernel/worker/display/templates.ts";
 import { hookLoops, onIteration } from "./loop-hooks.ts";
 import { lowerUsing } from "./lower-using.ts";
 import type { LoadModule } from "./modules.ts";
-import MagicString from "magic-string";
+import { MagicString } from "magic-string";
 import { parseSync, type Program, type VariableDeclaration } from "oxc-parser";
 
 /** A cell for the worker to run. */

@@ -1,6 +1,6 @@
 // A web worker cannot end its own code from outside, so every loop of a cell calls a hook, which may throw. The model checker
 // installs one to report a step that never returns: see `tools/verify/time-limit.ts`.
-import type MagicString from "magic-string";
+import type { MagicString } from "magic-string";
 import type { Node, Program } from "oxc-parser";
 import { walk } from "../../../../kernel/language/walk.ts";
 import { kernelGlobal } from "../../../../kernel/worker/protocol.ts";

@@ -1,4 +1,4 @@
-import MagicString from "magic-string";
+import { MagicString } from "magic-string";
 import { parseSync, type Node, type Span, type VariableDeclaration } from "oxc-parser";
 import type { Compiled } from "../../../../kernel/language/compile.ts";
 import { childrenOf } from "../../../../kernel/language/walk.ts";

@@ -1,26 +1,30 @@
-// @ts-check
-// Downloads the programs that we do not ship, Node and tslab, through the user's npm. Like node.js, this is plain
-// JavaScript without dependencies.
+/** Downloads a program that we do not ship, such as tslab, through the user's npm. */
 import { spawnSync } from "node:child_process";
 import * as fs from "node:fs";
 import { dirname, join, sep } from "node:path";
-import { removeTemporary, withRetries } from "./locked-files.js";
-import { npmCommand, parseFailure } from "./npm.js";
+import { removeTemporary, withRetries } from "./locked-files.ts";
+import { npmCommand, parseFailure } from "./npm.ts";
 
 /** npm is missing or has failed. The message is a clause that quotes npm's reason. */
 export class NpmError extends Error {}
 
-/**
- * @typedef {object} Download
- * @property {Readonly<Record<string, string>>} packages exact versions, by name.
- * @property {string} program a file of the finished download, relative to its folder.
- * @property {(staging: Staging) => void} finish checks the packages, and moves what is needed into `result`.
- *
- * @typedef {object} Staging
- * @property {string} modules the `node_modules` folder with the packages, none of whose scripts has run.
- * @property {string} result an empty folder, which becomes the finished download.
- * @property {(...args: string[]) => void} npm runs another npm command on the packages.
- */
+interface Download {
+  /** Exact versions, by name. */
+  readonly packages: Readonly<Record<string, string>>;
+  /** A file of the finished download, relative to its folder. */
+  readonly program: string;
+  /** Checks the packages, and moves what is needed into `result`. */
+  readonly finish: (staging: Staging) => void;
+}
+
+export interface Staging {
+  /** The `node_modules` folder with the packages, none of whose scripts has run. */
+  readonly modules: string;
+  /** An empty folder, which becomes the finished download. */
+  readonly result: string;
+  /** Runs another npm command on the packages. */
+  readonly npm: (...args: string[]) => void;
+}
 
 const stagingPrefix = "download-";
 
@@ -30,11 +34,10 @@ const stagingPrefix = "download-";
  * Invariant: if `program` exists in the folder, the download is complete and checked, because it is prepared in a staging
  * folder and then renamed. Concurrent and interrupted downloads therefore need no lock.
  *
- * @param {string} folder its parent must exist.
- * @param {Download} wanted
- * @throws {NpmError} or the error of a file operation, or what `finish` throws.
+ * @param folder its parent must exist.
+ * @throws NpmError, or the error of a file operation, or what `finish` throws.
  */
-export function download(folder, { packages, program, finish }) {
+export function download(folder: string, { packages, program, finish }: Download): void {
   removeAbandonedDownloads(dirname(folder));
   const staging = fs.mkdtempSync(join(dirname(folder), stagingPrefix));
   try {
@@ -90,15 +93,14 @@ const installFlags = [
  * `--prefix` also moves the places where npm looks for the project's and the global configuration file, so this restores
  * both. The working folder stays, because those files may contain relative paths.
  *
- * @param {string} prefix a folder that only its owner can read, since an `.npmrc` may contain credentials.
- * @returns {Staging["npm"]}
+ * @param prefix a folder that only its owner can read, since an `.npmrc` may contain credentials.
  */
-function npmFor(prefix) {
+function npmFor(prefix: string): Staging["npm"] {
   // npm 11 censors any UUID in what it prints. The project is the working folder or one above it, so its depth suffices.
   const depth = runNpm(["prefix", "--json=false"]).split(sep).length;
   const projectConfig = [...process.cwd().split(sep).slice(0, depth), ".npmrc"].join(sep);
   if (fs.existsSync(projectConfig)) fs.copyFileSync(projectConfig, join(prefix, ".npmrc"));
-  const { globalconfig = "" } = JSON.parse(runNpm(["config", "list", "--json"]));
+  const { globalconfig = "" } = JSON.parse(runNpm(["config", "list", "--json"])) as { globalconfig?: string };
   const places = [
     `--prefix=${prefix}`,
     ...(fs.existsSync(globalconfig) ? [`--globalconfig=${globalconfig}`] : []),
@@ -109,11 +111,10 @@ function npmFor(prefix) {
 /**
  * npm writes its progress and its full error message to our standard error.
  *
- * @param {readonly string[]} args
- * @returns {string} its standard output.
- * @throws {NpmError}
+ * @returns its standard output.
+ * @throws NpmError
  */
-function runNpm(args) {
+function runNpm(args: readonly string[]): string {
   const [program, ...script] = npmCommand();
   const { status, signal, error, stdout } = spawnSync(program, [...script, ...args, ...commonFlags], {
     stdio: ["ignore", "pipe", "inherit"],
@@ -127,12 +128,8 @@ function runNpm(args) {
   throw new NpmError(`npm failed (${reason})`);
 }
 
-/**
- * Removes what interrupted downloads left behind. A recent staging folder may belong to a running process.
- *
- * @param {string} cache
- */
-function removeAbandonedDownloads(cache) {
+/** Removes what interrupted downloads left behind. A recent staging folder may belong to a running process. */
+function removeAbandonedDownloads(cache: string): void {
   const anHourAgo = Date.now() - 3_600_000;
   for (const name of fs.readdirSync(cache).filter((entry) => entry.startsWith(stagingPrefix))) {
     const modified = fs.statSync(join(cache, name), { throwIfNoEntry: false })?.mtimeMs ?? Infinity;

@@ -1,14 +1,8 @@
-// @ts-check
-// On Windows, a virus scanner or an indexer locks a new file while it reads it. Like node.js, this is plain JavaScript
-// without dependencies.
+/** On Windows, a virus scanner or an indexer locks a new file while it reads it. */
 import { rmSync } from "node:fs";
 
-/**
- * Repeats a file operation that fails, for up to five seconds, and then throws its last error.
- *
- * @param {(isRetry: boolean) => void} operation
- */
-export function withRetries(operation) {
+/** Repeats a file operation that fails, for up to five seconds, and then throws its last error. */
+export function withRetries(operation: (isRetry: boolean) => void): void {
   for (let attempt = 1; ; attempt++) {
     try {
       return operation(attempt > 1);
@@ -22,15 +16,13 @@ export function withRetries(operation) {
 /**
  * Removes a temporary file or folder. A failure is only a warning, because an exception would replace the result of the
  * work that has just ended.
- *
- * @param {string} path
  */
-export function removeTemporary(path) {
+export function removeTemporary(path: string): void {
   try {
     // The option `maxRetries` does not wait for a locked file on Windows (nodejs/node#64016).
     withRetries(() => rmSync(path, { recursive: true, force: true }));
   } catch (error) {
-    const { code, message } = /** @type {NodeJS.ErrnoException} */ (error);
+    const { code, message } = error as NodeJS.ErrnoException;
     process.stderr.write(
       `paxoslab: ${path} is no longer needed, but cannot be removed (${code || message}).\n`,
     );

@@ -1,13 +1,8 @@
-// @ts-check
 import { existsSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";
 
-/**
- * The command that runs npm without a shell. On Windows `npm` is a batch file, so this Node runs npm's script instead.
- *
- * @returns {readonly [program: string, ...args: string[]]}
- */
-export function npmCommand() {
+/** The command that runs npm without a shell. On Windows `npm` is a batch file, so this Node runs npm's script instead. */
+export function npmCommand(): readonly [program: string, ...args: string[]] {
   if (process.platform !== "win32") return ["npm"];
   const folders = [...(process.env["PATH"] ?? "").split(delimiter), dirname(process.execPath)];
   const script = folders
@@ -16,18 +11,22 @@ export function npmCommand() {
   return script === undefined ? ["npm.exe"] : [process.execPath, script];
 }
 
-/** @typedef {{ readonly code: string, readonly summary: string }} NpmFailure */
+export interface NpmFailure {
+  readonly code: string;
+  readonly summary: string;
+}
 
 /**
  * Reads the error that npm prints with `--json`.
  *
- * @param {string} output npm's standard output.
- * @param {string} otherwise the summary if npm has printed no such error.
- * @returns {NpmFailure}
+ * @param output npm's standard output.
+ * @param otherwise the summary if npm has printed no such error.
  */
-export function parseFailure(output, otherwise) {
+export function parseFailure(output: string, otherwise: string): NpmFailure {
   try {
-    const { code = "", summary = "" } = JSON.parse(output).error;
+    const { code = "", summary = "" } = (
+      JSON.parse(output) as { error: { code?: string | number; summary?: string } }
+    ).error;
     return { code: String(code), summary };
   } catch {
     return { code: "", summary: otherwise };

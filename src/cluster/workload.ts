@@ -4,7 +4,7 @@ import {
   type AnySpecification,
   type ObjectName,
 } from "../engine/history/index.ts";
-import { type Random } from "../protocols/core/index.ts";
+import type { Random } from "../protocols/core/index.ts";
 import type { Servers } from "../tools/protocol-file/servers.ts";
 
 /** Generates the commands that clients send. */

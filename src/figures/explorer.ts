@@ -1,4 +1,4 @@
-import { type Name, type Phrasebook, type ProtocolTypes } from "../protocols/core/index.ts";
+import type { Name, Phrasebook, ProtocolTypes } from "../protocols/core/index.ts";
 import { cardOf } from "./playback/cards.ts";
 import type { Letter, Move, Playback, PlayerCard, Sent } from "./playback/data.ts";
 

@@ -1,4 +1,4 @@
-import { type NodeId, type ProtocolTypes } from "../../protocols/core/index.ts";
+import type { NodeId, ProtocolTypes } from "../../protocols/core/index.ts";
 import { simulate, type Run, type Setup, type Trace, type TraceEvent } from "../../engine/sim/index.ts";
 
 /** A named, repeatable run: options in, a trace and a summary out. */

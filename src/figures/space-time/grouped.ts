@@ -1,4 +1,4 @@
-import { type Time } from "../../protocols/core/index.ts";
+import type { Time } from "../../protocols/core/index.ts";
 import { outcomeOf } from "../words.ts";
 import { bundlesOf, drawBundle, drawLosses, lossesOf, lossBounds, type Bundle } from "./bundles.ts";
 import {

@@ -1,4 +1,4 @@
-import { type Duration, type NodeId, type Time } from "../../protocols/core/index.ts";
+import type { Duration, NodeId, Time } from "../../protocols/core/index.ts";
 import type { Trace } from "../../engine/sim/index.ts";
 import { flightsOf, type Flight } from "../messages.ts";
 import { drawArrow, placeArrow, orderSelfMessages, describeFlight, type Arrow } from "./arrows.ts";

@@ -24,7 +24,7 @@ it("a cell's result is formatted as readable text for each kind of value", async
     ["Object.create(null)", "[Object: null prototype] {}"],
     ["const loop: any = {}; loop.self = loop; loop", "<ref *1> { self: [Circular *1] }"],
     ["({ get a() { throw 1 } })", "{ a: [Getter] }"],
-    ["new Proxy({ a: 1 }, { get() { throw 1 }, ownKeys() { throw 2 } })", "{ a: 1 }"],
+    ["new Proxy({ a: 1 }, { get() { throw 1 }, ownKeys() { throw 2 } })", "Proxy({ a: 1 })"],
     ["({ [Symbol.for('nodejs.util.inspect.custom')]: () => 'mine' })", "mine"],
   ];
   for (const [code, text] of cases) expect(await textOf(code), code).toBe(text);

@@ -185,7 +185,7 @@ async function readDecompressed(file: string): Promise<string> {
 /** Heap bytes needed per character, call and token to read and check a history, as measured with registers. */
 const heapFor = { character: 3, call: 1_800, token: 60 };
 /** The part of the heap that only holds new objects, in bytes. */
-const youngGeneration = 192 * 2 ** 20;
+const youngGeneration = 96 * 2 ** 20;
 
 /**
  * Checks in advance that the history fits in the heap, because Node aborts without a useful message when the heap is full.

@@ -1,7 +1,7 @@
 /** Reads the files of src/api, without compiling them. */
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import ts from "typescript-5";
+import ts from "typescript-6";
 import { entryFiles } from "../support/source-of.ts";
 
 export const headings = ["Supported", "Used by the course", "Deprecated", "Internal"] as const;

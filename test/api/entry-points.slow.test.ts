@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
-import ts from "typescript-5";
+import ts from "typescript-6";
 import { describe, expect, it } from "vitest";
 import { readNotebook } from "../../src/kernel/ipynb/index.ts";
 import { entryFiles } from "../support/source-of.ts";

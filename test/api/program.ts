@@ -1,6 +1,6 @@
 /** The built package, as the compiler of a user's editor sees it. */
 import { join } from "node:path";
-import ts from "typescript-5";
+import ts from "typescript-6";
 
 export const root = join(import.meta.dirname, "../..").replaceAll("\\", "/");
 

@@ -1,6 +1,6 @@
 /** Lists the signature of every export of the built package, and of every type that those signatures reach. */
 import { join } from "node:path";
-import ts from "typescript-5";
+import ts from "typescript-6";
 import { headings, isRepeat, listed } from "./entry-file.ts";
 import { mentionedBy, resolveExports } from "./program.ts";
 

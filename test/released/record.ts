@@ -12,7 +12,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
-import ts from "typescript-5";
+import ts from "typescript-6";
 import { globIn } from "../support/glob.ts";
 import { format, parse, results, type Call } from "./calls.ts";
 import { observeOutputs, recordOutputs } from "./outputs/observe.ts";

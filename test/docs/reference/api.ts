@@ -1,7 +1,7 @@
 /** Generates the API reference and model.md from the declarations and doc comments of the built package. */
 import { basename } from "node:path";
 import { format } from "oxfmt";
-import ts from "typescript-5";
+import ts from "typescript-6";
 import { isRepeat, listed } from "../../api/entry-file.ts";
 import {
   isInternalField,

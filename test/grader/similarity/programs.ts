@@ -1,6 +1,6 @@
 /** Honest solutions, and ten ways to hide that a program is a copy. */
 import { readFileSync } from "node:fs";
-import ts from "typescript-5";
+import ts from "typescript-6";
 import { stubText } from "../../../src/judge/study/stubs.ts";
 
 const { factory: make, SyntaxKind: Kind } = ts;

@@ -6,7 +6,7 @@
  * `removedFrom` looks for those.
  */
 import { posix } from "node:path";
-import ts from "typescript-5";
+import ts from "typescript-6";
 import type { Declarations } from "./declarations.ts";
 import { removedFrom } from "./removed.ts";
 import { withSharedAliases } from "./shared-aliases.ts";

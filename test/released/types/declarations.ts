@@ -2,7 +2,7 @@
 import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
-import ts from "typescript-5";
+import ts from "typescript-6";
 
 export interface Declarations {
   /** For each entry point, such as `paxoslab/verify`, the path of its file. */

@@ -1,4 +1,4 @@
-import ts from "typescript-5";
+import ts from "typescript-6";
 
 /**
  * Returns a function that lists the fields and parameters which an old type has and a new one lacks, at any depth.

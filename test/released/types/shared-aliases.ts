@@ -2,7 +2,7 @@
  * The compiler cannot relate two copies of a generic type that is conditional or renames keys, even if their text is the
  * same. If neither such a type nor anything that it refers to has changed, the older side therefore imports the newer one.
  */
-import ts from "typescript-5";
+import ts from "typescript-6";
 
 /** Returns the files under `before`, in which each such type is replaced by an import from a file under `after`. */
 export function withSharedAliases(

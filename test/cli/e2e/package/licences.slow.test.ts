@@ -59,7 +59,7 @@ test("the web UI ships our licence and the notice of every bundled package and f
   const sources = globSync(`${client}/**/*.{ts,tsx}`, { cwd: root });
   const entryPoints = sources.filter((file) => !/\.(?:d|config)\.ts$/.test(file));
   const packages = await bundledPackages({ ...forBrowsers, entryPoints });
-  const expected = ["preact", "typescript-5", "@fontsource-variable/source-sans-3"];
+  const expected = ["preact", "typescript-6", "@fontsource-variable/source-sans-3"];
   expect(packages).toEqual(expect.arrayContaining(expected.map((name) => `node_modules/${name}/`)));
   const { files } = await readClient();
   const insideVega = ["vega", "vega-lite", "vega-view", "d3-scale"].map((name) => `node_modules/${name}/`);

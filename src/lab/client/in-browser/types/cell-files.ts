@@ -1,4 +1,4 @@
-import ts from "typescript-5";
+import ts from "typescript-6";
 import type { Language } from "../../../host/kernel.ts";
 
 /** The virtual file with the code being edited. */

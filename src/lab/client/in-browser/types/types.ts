@@ -9,7 +9,7 @@ import {
   draft,
   type CellFiles,
 } from "./cell-files.ts";
-import ts from "typescript-5";
+import ts from "typescript-6";
 import type { Completions, Explanation, CompletionCandidate, TypeProblem } from "../../../host/kernel.ts";
 
 /** The worker role that provides the language service: TypeScript itself, with the course's type declarations. */
@@ -121,7 +121,7 @@ async function nameAt(compiler: Compiler, input: CodeInProgress, at: number): Pr
   return inMarkdown(declaration, found.documentation);
 }
 
-/** TypeScript 5.9 takes the `verbosityLevel` of its server's protocol here, but does not declare the parameter. */
+/** TypeScript takes the `verbosityLevel` of its server's protocol here, but does not declare the parameter. */
 interface ExpandingService {
   getQuickInfoAtPosition(
     file: string,

@@ -21,7 +21,11 @@ const accepted: readonly (readonly [api: RegExp, why: string, near?: RegExp])[] 
   ],
   [/^Highlight$/, "the find bar tests for it", /highlights/],
   [/^(?:EditContext|Window\.cancelIdleCallback)$/, "CodeMirror tests for it", /editContext=|clearTimeout/],
-  [/^Uint8Array\.(?:toHex|fromHex)$/, "noble tests for it", /hex string expected|padStart\(2,|\w\)return \w+\.toHex\(\)/],
+  [
+    /^Uint8Array\.(?:toHex|fromHex)$/,
+    "noble tests for it",
+    /hex string expected|padStart\(2,|\w\)return \w+\.toHex\(\)/,
+  ],
   [/^Error\.stackTraceLimit$/, "Firefox ignores it"],
   [/^Window\.setImmediate$/, "JupyterLab's fallback for Node", /requestAnimationFrame/],
   [

@@ -15,7 +15,7 @@ import { turnVariable } from "../../../support/turns.ts";
 export const whyNoWine =
   process.platform !== "linux" || process.arch !== "x64" || whyNoProgram("apt-get") !== undefined
     ? "they need Debian on x64"
-    : (whyNoProgram("bwrap", "bubblewrap") ?? whyNoProgram("micromamba", "it from conda-forge"));
+    : whyNoProgram("bwrap", "bubblewrap");
 
 const installer = join(root, ".ci/install-wine");
 const installerDigest = createHash("sha256").update(readFileSync(installer)).digest("hex").slice(0, 8);

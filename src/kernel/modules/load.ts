@@ -1,7 +1,8 @@
 import { existsSync } from "node:fs";
-import { findPackageJSON, type LoadFnOutput, type LoadHookContext } from "node:module";
+import type { LoadFnOutput, LoadHookContext } from "node:module";
 import { dirname, extname } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { ownManifest } from "../../platform/runtime/own-manifest.ts";
 import { readModule } from "../../platform/files/read-sync.ts";
 import type { CompiledModule, SourceFile } from "../language/module.ts";
 import { languageOf, type ProjectConfigs } from "../project/config.ts";
@@ -173,10 +174,9 @@ function module(source: string): LoadFnOutput {
   return { format: "module", source, shortCircuit: true };
 }
 
-const manifest = findPackageJSON(import.meta.url);
 /** The folder for built files in a clone of the repository. */
 const builtFolder =
-  manifest === undefined ? kernelFolders[0]! : new URL("dist/", pathToFileURL(manifest)).href;
+  ownManifest === undefined ? kernelFolders[0]! : new URL("dist/", pathToFileURL(ownManifest)).href;
 
 /** Whether a file belongs to the user. Only such files are resolved and loaded by TypeScript's rules. */
 export function isUserModule(url: string): boolean {

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
-import { findPackageJSON, isBuiltin } from "node:module";
+import { isBuiltin } from "node:module";
 import { dirname, join } from "node:path";
+import { ownManifest } from "../../platform/runtime/own-manifest.ts";
 import { readModule } from "../../platform/files/read-sync.ts";
 
 /** The package name at the start of a specifier; undefined for paths, URLs and built-in modules. */
@@ -32,8 +33,6 @@ export function isInstalled(name: string, folder: string): boolean {
 export function typesPackageName(name: string): string {
   return `@types/${name.replace(/^@/, "").replace("/", "__")}`;
 }
-
-const ownManifest = findPackageJSON(import.meta.url);
 
 /** Every cell can import the package that contains the kernel, but not that package's dependencies. */
 export const ownPackage = ownManifest === undefined ? undefined : readManifest(dirname(ownManifest))?.name;

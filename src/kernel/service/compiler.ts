@@ -1,7 +1,8 @@
 import { existsSync, realpathSync } from "node:fs";
-import { createRequire, findPackageJSON } from "node:module";
+import { createRequire } from "node:module";
 import { dirname, join, extname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { ownManifest } from "../../platform/runtime/own-manifest.ts";
 import { readModule } from "../../platform/files/read-sync.ts";
 import type { LanguageOptions } from "../language/compile.ts";
 import type { ProjectConfig } from "../project/read-config.ts";
@@ -29,12 +30,7 @@ export function findCompiler(): string {
  * The folder in which the build concatenates the declaration files of TypeScript and Node (see join-declarations.ts).
  * If it is missing, the compiler reads the original files, which is slower.
  */
-export const joinedDeclarations = join(
-  dirname(findPackageJSON(import.meta.url) ?? ""),
-  "dist",
-  "kernel",
-  "declarations",
-);
+export const joinedDeclarations = join(dirname(ownManifest ?? ""), "dist", "kernel", "declarations");
 
 /** A JSON file with the names of Node's built-in modules. */
 export const moduleList = join(joinedDeclarations, "modules.json");
@@ -182,16 +178,16 @@ interface Manifest {
  * modules/resolve.ts). Empty if the package can already be resolved from `folder`.
  */
 function pathsOfOwnPackage(folder: string): Readonly<Record<string, readonly string[]>> {
-  const path = findPackageJSON(import.meta.url);
-  if (path === undefined) return {};
-  const { name, exports = {} } = JSON.parse(readModule(path)) as Manifest;
+  if (ownManifest === undefined) return {};
+  const root = dirname(ownManifest);
+  const { name, exports = {} } = JSON.parse(readModule(ownManifest)) as Manifest;
   try {
     createRequire(join(folder, "cell.mts")).resolve(`${name}/package.json`);
     return {};
   } catch {
     const entries = Object.entries(exports).flatMap(([key, target]) => {
       const types = typeof target === "string" ? target : target.types;
-      return types === undefined ? [] : [[key.replace(/^\./, name), [resolve(dirname(path), types)]]];
+      return types === undefined ? [] : [[key.replace(/^\./, name), [resolve(root, types)]]];
     });
     return Object.fromEntries(entries) as Record<string, readonly string[]>;
   }

@@ -2,6 +2,7 @@
 import { readFileSync, realpathSync } from "node:fs";
 import { findPackageJSON } from "node:module";
 import { pathToFileURL } from "node:url";
+import { ownManifest } from "./own-manifest.ts";
 
 /** The path of a package's manifest as seen from the file `from`, or undefined if the package is not installed. */
 export function findManifest(name: string, from: string = import.meta.filename): string | undefined {
@@ -25,7 +26,7 @@ export function incompleteInstallation(tools: readonly string[] = []): string | 
   if (process.versions["pnp"] !== undefined) return undefined;
   const owners = ["oxc-parser", "oxc-transform", "typescript", ...tools].map((name) => findManifest(name));
   // Our own manifest lists the binaries of esbuild.
-  for (const manifest of [...owners, findPackageJSON(import.meta.url)]) {
+  for (const manifest of [...owners, ownManifest]) {
     const missing = manifest === undefined ? undefined : missingNativePackage(manifest);
     if (missing === undefined) continue;
     return (

@@ -48,11 +48,12 @@ export async function typeErrorsIn(
   const folder = await mkdtemp(join(tmpdir(), "paxoslab-types-"));
   try {
     const options = optionsFor(dirname(file), config, maySketch);
-    await writeFile(
-      join(folder, "tsconfig.json"),
-      JSON.stringify({ compilerOptions: options, files: [file] }),
-    );
-    return parseDiagnostics(await outputOf(findCompiler(), ["-p", folder, "--pretty", "false"]));
+    const settings = join(folder, "tsconfig.json");
+    await writeFile(settings, JSON.stringify({ compilerOptions: options, files: [file] }));
+    const errors = parseDiagnostics(await outputOf(findCompiler(), ["-p", folder, "--pretty", "false"]));
+    const rejected = errors.find((error) => resolve(error.file) === settings);
+    if (rejected) throw new Error(`TypeScript rejects a compiler option. ${rejected.message}`);
+    return errors;
   } finally {
     removeTemporary(folder);
   }

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { typeErrorsIn } from "../../../src/tools/protocol-file/type-errors.ts";
 import { serverWith } from "../../cli/e2e/bad-steps/table.ts";
+import { writeFiles } from "../../support/folders.ts";
 import { program } from "../../support/program.ts";
 
 interface Ran {
@@ -95,6 +96,15 @@ describe.concurrent("paxoslab verify", () => {
     await writeFile(join(folder, name), bytes);
     const { code, out } = await verify([name, "--no-types"]);
     expect([code, out]).toEqual([0, expect.stringContaining("Held: a coin")]);
+  });
+
+  it("verifies a file whose project has an invalid compiler option, and says that its types were not checked", async () => {
+    writeFiles(folder, {
+      "invalid/tsconfig.json": JSON.stringify({ compilerOptions: { lib: ["dome"] } }),
+      "invalid/lock.ts": await readFile(new URL("../../../docs/examples/lock.ts", import.meta.url), "utf8"),
+    });
+    const { code, err } = await verify(["invalid/lock.ts"]);
+    expect([code, err]).toEqual([1, expect.stringMatching(/types were not checked: .*option.*--lib/)]);
   });
 
   it("--test writes a test without type errors", async () => {

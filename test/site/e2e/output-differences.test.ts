@@ -44,3 +44,9 @@ test("outputDifferences reports a different state count, unless the cell is exem
   ]);
   expect(outputDifferences(kernel, browser, new Set(["search"]))).toEqual([]);
 });
+
+test("outputDifferences ignores the last digits of a number, but not its eighth", () => {
+  const kernel = printed("8.762160119728668");
+  expect(outputDifferences(kernel, printed("8.762160119728664"))).toEqual([]);
+  expect(outputDifferences(kernel, printed("8.762160219728668"))).toHaveLength(1);
+});

@@ -67,12 +67,16 @@ const speed = /\bin [\d.,]+ m?s(?: \([\d.,]+ (?:million )?(?:a|per) second\))?(?
 const effort =
   /[\d.]+ MB; the protocol(?:'|&#39;)s own code was called [\d,]+ times?(?:; [\d,]+ steps? not taken, out of bounds)?/g;
 
+/** Confidence intervals use `Math.exp` and `Math.log`, whose last digits depend on the JavaScript engine. */
+const longDecimal = /\d+\.\d{11,}/g;
+
 /** Without times that were measured, and without what the kernel puts beside a figure for pages that know nothing of it. */
 function comparable(content: unknown): string {
   const text = typeof content === "string" ? content : (stringify(content) ?? "");
   return text
     .replaceAll(speed, "")
     .replaceAll(effort, "")
+    .replaceAll(longDecimal, (digits) => Number(digits).toPrecision(10))
     .replaceAll(/<script>if\(!window\.Plotly\)[^]*?<\/script>/g, "")
     .replaceAll(/<script data-player>[^]*?<\/script>/g, "");
 }

@@ -24,7 +24,7 @@ const ownCatalogue = [
 ].map((name) => `${name}{,.integration,.slow}.test.ts`);
 
 /** Tests that replace the package's folder with `vi.mock`, which has no effect on built modules. */
-const ownRoot = "test/judge/study/{deleted-solutions.slow,line-ends}.test.ts";
+const ownRoot = "test/judge/study/{deleted-solutions.slow,installed-work,line-ends}.test.ts";
 
 const endToEnd = "test/*/e2e/**/*.test.ts";
 

@@ -59,5 +59,14 @@ export function defaultWorkFolder(): string {
   const chosen = process.env["PAXOSLAB_WORK"];
   if (chosen !== undefined && chosen !== "") return resolve(chosen);
   const isClone = existsSync(join(packageRoot, ".git"));
-  return isClone ? join(packageRoot, "work") : join(envPaths("paxoslab", { suffix: "" }).data, "work");
+  if (isClone) return join(packageRoot, "work");
+  return formerWorkFolder() ?? join(envPaths("paxoslab", { suffix: "" }).data, "work");
+}
+
+/** The work that a release before 0.6.0 stored under a relative XDG_DATA_HOME, which env-paths ignores as invalid. */
+function formerWorkFolder(): string | undefined {
+  const dataHome = process.env["XDG_DATA_HOME"];
+  if (!dataHome || isAbsolute(dataHome)) return undefined;
+  const folder = resolve(dataHome, "paxoslab", "work");
+  return existsSync(folder) ? folder : undefined;
 }

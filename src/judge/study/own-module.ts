@@ -45,7 +45,7 @@ const loadReference = async (slug: string): Promise<object> =>
 /** The ledger of lesson 13 from your own solutions. Where one does not pass yet, the reference takes its place. */
 export const ownLedger = async (): Promise<OwnLedger> => ledgerFrom(ownModule);
 
-/** Compiles the file first, because the kernel may run on a Node that cannot import TypeScript. */
+/** Compiles the file first, because Node only strips types, which is not enough for enums and parameter properties. */
 async function importFile(file: string): Promise<object> {
   const text = await bundleModule(file);
   return (await import(`data:text/javascript;base64,${Buffer.from(text).toString("base64")}`)) as object;

@@ -1,14 +1,15 @@
 /**
  * Adds a comment to each code cell of a released lesson in turn, updates the copy, and compares its verdicts with those of
  * the untouched lesson. A copy is run unless its code, up to the lesson's last cell and apart from the comment, is the
- * lesson's own. A copy with a comment in every cell is always run.
+ * lesson's own. A copy with a comment in every cell is always run. A task keeps the learner's text, so one whose stub has
+ * changed is compared with today's lesson in which the learner has typed that old stub.
  */
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { readNotebook, runNotebook, type Notebook } from "../../../src/kernel/ipynb/index.ts";
 import { findKernelSpec } from "../../../src/kernel/client/index.ts";
 import type { LessonFile } from "../../../src/lab/server/lessons/catalogue.ts";
-import { isReplacementOf, lessonCells } from "../../../src/lab/shared/cells.ts";
+import { isReplacementOf, isWrittenByLearner, lessonCells } from "../../../src/lab/shared/cells.ts";
 import { openCopy, savedCopy, workingCopy } from "../../../src/lab/shared/merge.ts";
 import { withDependents } from "../../../src/lab/shared/needed-cells.ts";
 import { outputsAfter, thrown } from "../../lessons/editable-cell.ts";
@@ -42,6 +43,17 @@ function updatedWith(lesson: LessonFile, old: LessonFile, ids: readonly string[]
 
 const codeIds = ({ notebook }: LessonFile): readonly string[] =>
   lessonCells(notebook).flatMap(({ kind, id }) => (kind === "code" ? id : []));
+
+/** Today's lesson, in which each task that the copy has kept has the released stub. */
+function withKeptStubs(lesson: LessonFile, old: LessonFile, copy: Notebook): LessonFile {
+  const cells = lesson.notebook.cells.map((cell) => {
+    const stub = old.notebook.cells.find(({ id }) => id === cell.id)?.source;
+    const text = copy.cells.find(({ id }) => id === cell.id)?.source;
+    const isKept = stub !== cell.source && text === `${stub}${comment}`;
+    return isKept && isWrittenByLearner(cell, lesson.notebook.cells) ? { ...cell, source: stub! } : cell;
+  });
+  return { ...lesson, notebook: { ...lesson.notebook, cells } };
+}
 
 function programOf(copy: Notebook, lesson: LessonFile): string {
   const last = copy.cells.findIndex(({ id }) => id === lesson.notebook.cells.at(-1)!.id);
@@ -100,7 +112,7 @@ describe("a released lesson gives the same verdicts after an update", needs(whyN
     async ({ commit, lesson }) => {
       const sources = await sourcesOf(lesson, commit);
       const copies = sources.flatMap((old) =>
-        codeIds(old).map((id) => ({ id, copy: updatedWith(lesson, old, [id]) })),
+        codeIds(old).map((id) => ({ id, old, copy: updatedWith(lesson, old, [id]) })),
       );
       expect(copies.length).toBeGreaterThan(0);
       // Work moves to another lesson only with its cell, and otherwise stays where it was.
@@ -111,8 +123,13 @@ describe("a released lesson gives the same verdicts after an update", needs(whyN
       const different = copies.filter(
         ({ copy }) => programOf(copy, lesson) !== programOf(lesson.notebook, lesson),
       );
-      const expected = different.length > 0 && (await expectedOf(lesson));
-      for (const { id, copy } of different) expect(await verdictsOf(copy, lesson), id).toEqual(expected);
+      const expectations = new Map<string, readonly string[]>();
+      for (const { id, old, copy } of different) {
+        const typed = withKeptStubs(lesson, old, copy);
+        const program = programOf(typed.notebook, lesson);
+        if (!expectations.has(program)) expectations.set(program, await expectedOf(typed));
+        expect(await verdictsOf(copy, lesson), id).toEqual(expectations.get(program));
+      }
     },
     1_800_000,
   );
@@ -122,8 +139,8 @@ describe("a released lesson gives the same verdicts after an update", needs(whyN
     async ({ commit, lesson }) => {
       const sources = await sourcesOf(lesson, commit);
       const old = sources.find(({ slug }) => slug === lesson.slug) ?? sources[0]!;
-      const expected = await expectedOf(lesson);
-      expect(await verdictsOf(updatedWith(lesson, old, codeIds(old)), lesson)).toEqual(expected);
+      const copy = updatedWith(lesson, old, codeIds(old));
+      expect(await verdictsOf(copy, lesson)).toEqual(await expectedOf(withKeptStubs(lesson, old, copy)));
     },
     600_000,
   );

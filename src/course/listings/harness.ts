@@ -61,7 +61,10 @@ const watched = async <T>(work: () => T): Promise<T> =>
  * An edit may depend on the order in which a collection was filled. The check then keeps that order, instead of refusing the edit.
  * It tries one field at a time first, because each order multiplies the states.
  */
-async function withOrderIfNeeded<T>(Class: ProcessClass, work: (adapt: Adapter) => Promise<T>): Promise<T> {
+export async function withOrderIfNeeded<T>(
+  Class: ProcessClass,
+  work: (adapt: Adapter) => Promise<T>,
+): Promise<T> {
   const initial = await watched(() => protocolOf(Class, 3).initial(0));
   const fields = Object.keys(initial).filter((field) => Array.isArray(Reflect.get(initial, field)));
   const adapters: readonly Adapter[] = [

@@ -18,6 +18,7 @@ import { announcedIsChosen, appliedIsChosen, inEachSlot, sessionsWork } from "./
 import { logProtocol, type ListedLog } from "./log-protocol.ts";
 import { command, commandInWords, LogCluster, LogHabits, timeout } from "./log-runs.ts";
 import {
+  chosenAfterGap,
   lateCommands,
   lateEntries,
   lateReplies,
@@ -26,6 +27,7 @@ import {
   replacedVote,
   retryElsewhere,
   sameRound,
+  secondCampaign,
   type Scenario,
 } from "./log-scenarios.ts";
 import { noRival } from "./no-rival.ts";
@@ -187,6 +189,16 @@ function tried(
   return `Tried ${formatCount(scenarios.length, "scripted scenario")}, such as late replies and a long log: no violation.`;
 }
 
+const commonScenarios: readonly Scenario[] = [
+  lateReplies,
+  lateEntries,
+  lateCommands,
+  sameRound,
+  longLog,
+  secondCampaign,
+  chosenAfterGap,
+];
+
 /** What the listing of lesson 05b has to satisfy besides. */
 interface Additions {
   readonly properties?: readonly unknown[];
@@ -204,10 +216,7 @@ function checksWith(
     missing: habits.missing,
     proof: (model) => proofOf(habits, (model.nodes as readonly string[]).length),
     quorums: () => splitQuorums(habits),
-    steps: [
-      () =>
-        tried(habits, properties, [lateReplies, lateEntries, lateCommands, sameRound, longLog, ...scenarios]),
-    ],
+    steps: [() => tried(habits, properties, [...commonScenarios, ...scenarios])],
     progress: () => stuckLog(habits, ending, (Class) => modelOf(habits, Class, 3, [])),
   };
 }

@@ -32,6 +32,33 @@ export const lateReplies: Scenario = {
     }),
 };
 
+/** Andheri's promise to Bandra's first ballot would hide the value that has been chosen since. */
+export const secondCampaign: Scenario = {
+  name: "a candidate that gets too few promises in each of two ballots",
+  runs({ Class, pay }) {
+    const run = new LogCluster(Class, 3);
+    run.takeOver(bandra, [andheri]);
+    run.takeOver(kurla, [kurla, andheri]);
+    run.commit(kurla, pay(60), [kurla, andheri]);
+    run.takeOver(bandra, [bandra]);
+    run.commit(bandra, pay(90), [bandra, andheri]);
+    return [run];
+  },
+};
+
+export const chosenAfterGap: Scenario = {
+  name: "a takeover that finds no vote in slot 0, and a chosen value in slot 1",
+  runs({ Class, pay }) {
+    const run = new LogCluster(Class, 3);
+    run.takeOver(andheri, [andheri, kurla]);
+    for (const amount of [60, 150]) run.request(andheri, command(pay(amount)));
+    run.deliver(({ to, message }) => message.kind === "accept" && message["slot"] === 1 && to !== bandra);
+    run.takeOver(bandra, [bandra, kurla]);
+    for (const amount of [90, 30]) run.commit(bandra, pay(amount), [bandra, kurla]);
+    return [run];
+  },
+};
+
 /** Some bugs need unusual data: more than ten slots, and rounds that sort differently as strings. */
 export const longLog: Scenario = {
   name: "a log of twelve slots, and rounds from 9 upwards",

@@ -75,6 +75,7 @@ export const listing: Listing = {
       "MultiPaxos: this.log.slice(first) → this.log",
     ],
     "A larger quorum is safe, and tolerates fewer failures.": [
+      "MultiPaxos: 1 → 2",
       "MultiPaxos: this.reports.size < this.quorum → this.reports.size <= this.quorum",
     ],
     "Only the placeholder for a gap, or an empty command, changes.": [

@@ -75,7 +75,9 @@ export const listing: Listing = {
       "MultiPaxos: this.log.slice(first) → this.log",
     ],
     "A larger quorum is safe, and tolerates fewer failures.": [
+      "MultiPaxos: Math.floor(this.n / 2) → Math.ceil(this.n / 2)",
       "MultiPaxos: 1 → 2",
+      "MultiPaxos: voters.size < this.quorum → voters.size <= this.quorum",
       "MultiPaxos: this.reports.size < this.quorum → this.reports.size <= this.quorum",
     ],
     "Only the placeholder for a gap, or an empty command, changes.": [

@@ -9,7 +9,12 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { readNotebook, runNotebook, type Notebook } from "../../../src/kernel/ipynb/index.ts";
 import { findKernelSpec } from "../../../src/kernel/client/index.ts";
 import type { LessonFile } from "../../../src/lab/server/lessons/catalogue.ts";
-import { isReplacementOf, isWrittenByLearner, lessonCells } from "../../../src/lab/shared/cells.ts";
+import {
+  isReplacementOf,
+  isWrittenByLearner,
+  lessonCells,
+  type IdentifiedCell,
+} from "../../../src/lab/shared/cells.ts";
 import { openCopy, savedCopy, workingCopy } from "../../../src/lab/shared/merge.ts";
 import { withDependents } from "../../../src/lab/shared/needed-cells.ts";
 import { outputsAfter, thrown } from "../../lessons/editable-cell.ts";
@@ -46,11 +51,12 @@ const codeIds = ({ notebook }: LessonFile): readonly string[] =>
 
 /** Today's lesson, in which each task that the copy has kept has the released stub. */
 function withKeptStubs(lesson: LessonFile, old: LessonFile, copy: Notebook): LessonFile {
-  const cells = lesson.notebook.cells.map((cell) => {
+  const todays = lesson.notebook.cells as readonly IdentifiedCell[];
+  const cells = todays.map((cell) => {
     const stub = old.notebook.cells.find(({ id }) => id === cell.id)?.source;
     const text = copy.cells.find(({ id }) => id === cell.id)?.source;
     const isKept = stub !== cell.source && text === `${stub}${comment}`;
-    return isKept && isWrittenByLearner(cell, lesson.notebook.cells) ? { ...cell, source: stub! } : cell;
+    return isKept && isWrittenByLearner(cell, todays) ? { ...cell, source: stub! } : cell;
   });
   return { ...lesson, notebook: { ...lesson.notebook, cells } };
 }

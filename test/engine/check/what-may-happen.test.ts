@@ -121,12 +121,18 @@ const rules: Readonly<Record<string, () => void>> = {
     const whole = endingsOf(diary({}, { crashes: { ...crashes, strikes: "between steps" } }));
     expect(whole.filter(({ length }) => length < 2)).toEqual([]);
   },
-  "The node may restart at any later time, unless the crashes are `permanent`.": () => {
-    // Node 1 sends its message whenever it starts.
-    const crashes = { most: 1, nodes: [1], strikes: "between steps" } as const;
-    expect(endingsOf(diary({ sends: ["a"] }, { crashes }))).toContain("aa");
-    expect(endingsOf(diary({ sends: ["a"] }, { crashes: { ...crashes, permanent: true } }))).toEqual(["a"]);
-  },
+  "The node may restart at any later time, unless the crashes are `permanent`. Only its disk survives.":
+    () => {
+      // Node 1 sends its message whenever it starts.
+      const crashes = { most: 1, nodes: [1], strikes: "between steps" } as const;
+      expect(endingsOf(diary({ sends: ["a"] }, { crashes }))).toContain("aa");
+      expect(endingsOf(diary({ sends: ["a"] }, { crashes: { ...crashes, permanent: true } }))).toEqual(["a"]);
+      // A request is never lost, so an ending without "r" has forgotten it.
+      const asked = { requests: [{ node: 0, request: "r" }], crashes: { ...crashes, nodes: [0] } } as const;
+      expect(endingsOf(diary({ sends: [] }, asked))).toContain("");
+      const writing = diary({ sends: [], startsWith: [{ kind: "persist", value: "d" }] }, asked);
+      expect(endingsOf(writing)).toEqual(["d", "down", "dr", "r"]);
+    },
   "A run ends at the first state outside it. If an `eventually` is still pending there, that property is undecided.":
     () => {
       const constraint = {

@@ -80,7 +80,7 @@ async function workThrough(
   for (const cell of cells) {
     await lesson.skipAll(/^Skip the game/);
     // The page may draw the lesson once more, when it has read the work of its participant.
-    await vi.waitFor(async () => lesson.cell(cell.id).scrollIntoViewIfNeeded(), 90_000);
+    await vi.waitFor(async () => lesson.scrollTo(cell.id), 90_000);
     const form = lesson.cell(cell.id).locator(".lesson-question");
     if (cell.kind === "code") {
       await lesson

@@ -56,7 +56,7 @@ describe("on the Windows build of Node, under Wine", needs(whyNoWine, whyNoBrows
     await lesson.kernelIs("idle");
     await lesson.skipAll();
     // A cell far from the window has no editor.
-    await lesson.cell("cloudburst-setup").scrollIntoViewIfNeeded();
+    await lesson.scrollTo("cloudburst-setup");
     const run = async (code: string, output: string): Promise<void> => {
       await lesson.type("cloudburst-setup", code);
       await lesson.press("Control+Enter");

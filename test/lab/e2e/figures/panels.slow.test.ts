@@ -40,7 +40,7 @@ describeLab("a chart with several panels", (visit) => {
     await lesson.page.setViewportSize(viewport);
     const header = (await lesson.page.getByRole("banner").boundingBox())!;
     for (const count of counts) {
-      await lesson.cell(`panels-${count}`).scrollIntoViewIfNeeded();
+      await lesson.scrollTo(`panels-${count}`);
       const figure = lesson.cell(`panels-${count}`).getByRole("figure");
       await expect.poll(() => figure.locator(".legendtext").count()).toBe(4);
       const [title, legend] = await Promise.all(

@@ -80,9 +80,10 @@ describeLab("ordinary notebooks in the lab", (visit) => {
 
   test("huge cells are shown as text", async () => {
     const page = await open("huge", ["# Data\n" + "word ".repeat(1e6), "1 + 1;\n".repeat(1e6)]);
+    const lesson = new LessonOnPage(page);
     for (const id of ["c0", "c1"]) {
-      await page.locator(`[data-cell=${id}]`).scrollIntoViewIfNeeded();
-      await page.locator(`[data-cell=${id}]`).getByText("too many to edit here").waitFor();
+      await lesson.scrollTo(id);
+      await lesson.cell(id).getByText("too many to edit here").waitFor();
     }
   });
 });

@@ -96,6 +96,11 @@ export class LessonOnPage {
     return this.cell(id).locator(".outputs");
   }
 
+  /** Scrolls the cell's container, because the cell itself may be a placeholder that is replaced on the way. */
+  async scrollTo(id: string): Promise<void> {
+    await this.page.locator(".cell", { has: this.cell(id) }).scrollIntoViewIfNeeded();
+  }
+
   async press(...keys: readonly string[]): Promise<void> {
     for (const key of keys) await this.page.keyboard.press(key);
   }

@@ -32,7 +32,7 @@ function winningAnswers({ outputs }: CodeCell): readonly string[] {
 async function doTask(lesson: LessonOnPage, cell: LessonCell): Promise<void> {
   const [task, element] = [taskOf(cell), lesson.cell(cell.id)];
   if (task === null) return;
-  await element.scrollIntoViewIfNeeded();
+  await lesson.scrollTo(cell.id);
   if (cell.kind !== "code") {
     await element.getByRole("radio").nth(cell.rightChoice!).check();
     await element.getByRole("button", { name: "Commit to this answer" }).click();
@@ -61,7 +61,7 @@ async function workThrough(page: Page, slug: string): Promise<void> {
       const own = answers.filter(({ id }) => id === cell.id);
       const solved = own.reduce((text, one) => text.replace(one.replace, () => one.solution), cell.source);
       if (solved !== cell.source) {
-        await lesson.cell(cell.id).scrollIntoViewIfNeeded();
+        await lesson.scrollTo(cell.id);
         await lesson.type(cell.id, solved);
       }
       await doTask(lesson, cell);

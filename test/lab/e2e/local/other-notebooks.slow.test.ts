@@ -179,7 +179,7 @@ describeLab("notebooks that were written in JupyterLab", (visit) => {
       output("map", { "application/geo+json": {} }),
     ]);
     const frame = async (id: string) => {
-      await lesson.cell(id).scrollIntoViewIfNeeded();
+      await lesson.scrollTo(id);
       return lesson.cell(id).frameLocator("iframe[sandbox=allow-scripts]");
     };
     await (await frame("lite")).locator('.mark-rect path[aria-label="votes: 3; ward: </script>"]').waitFor();

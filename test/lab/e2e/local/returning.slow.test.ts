@@ -98,8 +98,8 @@ describeInBrowser("a learner in the real course", { timeout: 180_000 }, () => {
     await page.setViewportSize({ width: 390, height: 844 });
     await open("/lessons/01-bmc-meeting");
     await page.locator("[data-drawn=true]").waitFor();
+    await lesson.scrollTo("beat-the-checker");
     const cell = lesson.cell("beat-the-checker");
-    await cell.scrollIntoViewIfNeeded();
     await cell.locator(".stage").waitFor();
     // Clipped content is not hit.
     const isHitAtEdge = await cell.locator(".level-place").evaluate((place) => {

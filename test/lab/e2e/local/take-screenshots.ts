@@ -12,6 +12,7 @@ import { written } from "../../../lessons/lessons.ts";
 import { picturesIn } from "../../../lessons/results/stored.ts";
 import { launchBrowser } from "../../../support/browser.ts";
 import { takeGamePicture } from "./game-picture.ts";
+import { LessonOnPage } from "./lab-page.ts";
 import { takeWorkshopPictures } from "../../../workshop/e2e/pictures.ts";
 
 const [folder = "out/screenshots", wantedWidths = "390,1280,1920", wantedSchemes = "light,dark"] =
@@ -30,9 +31,10 @@ const scenes: Readonly<
   async lesson(page, open) {
     // The lesson's first run comes before every question and game, so it gives no answer away.
     await open("/lessons/02-single-decree");
-    await page.locator('.pill.kernel[data-status="idle"]').waitFor();
-    const cell = page.locator('[data-cell="three-wards"]');
-    await cell.scrollIntoViewIfNeeded();
+    const lesson = new LessonOnPage(page);
+    await lesson.kernelIs("idle");
+    await lesson.scrollTo("three-wards");
+    const cell = lesson.cell("three-wards");
     for (let step = 0; step < 4; step++) await cell.getByRole("button", { name: "Step forward" }).click();
     await cell.evaluate((element) => element.scrollIntoView());
     // On the way up, the bars come back.

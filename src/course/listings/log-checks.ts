@@ -19,6 +19,7 @@ import { logProtocol, type ListedLog } from "./log-protocol.ts";
 import { command, commandInWords, LogCluster, LogHabits, timeout } from "./log-runs.ts";
 import {
   chosenAfterGap,
+  lateAccept,
   lateCommands,
   lateEntries,
   lateReplies,
@@ -28,6 +29,7 @@ import {
   retryElsewhere,
   sameRound,
   secondCampaign,
+  voteAheadOfHeartbeat,
   type Scenario,
 } from "./log-scenarios.ts";
 import { noRival } from "./no-rival.ts";
@@ -197,6 +199,8 @@ const commonScenarios: readonly Scenario[] = [
   longLog,
   secondCampaign,
   chosenAfterGap,
+  lateAccept,
+  voteAheadOfHeartbeat,
 ];
 
 /** What the listing of lesson 05b has to satisfy besides. */

@@ -59,6 +59,34 @@ export const chosenAfterGap: Scenario = {
   },
 };
 
+/** Kurla has missed Andheri's *prepare*, so only its vote tells it to refuse Bandra's late *accept*. */
+export const lateAccept: Scenario = {
+  name: "a late accept at an acceptor that has voted in a higher ballot, whose prepare it missed",
+  runs({ Class, pay }) {
+    const run = new LogCluster(Class, 3);
+    run.takeOver(bandra, [bandra, kurla]);
+    run.request(bandra, command(pay(60)));
+    const accepts = run.inFlight.filter(({ to, message }) => to === kurla && message.kind === "accept");
+    run.takeOver(andheri, [andheri, bandra]);
+    run.lose();
+    run.commit(andheri, pay(90), [andheri, kurla]);
+    for (const { from, to, message } of accepts) run.supply(from, to, message);
+    run.takeOver(bandra, [bandra, kurla]);
+    return [run];
+  },
+};
+
+export const voteAheadOfHeartbeat: Scenario = {
+  name: "a heartbeat at a follower that holds the only vote in the next slot",
+  runs({ Class, pay }) {
+    const run = new LogCluster(Class, 3);
+    run.takeOver(bandra, [bandra, kurla]);
+    for (const amount of [60, 150]) run.request(bandra, command(pay(amount)));
+    run.deliver(({ to, message }) => to === kurla || (to === bandra && message["slot"] === 0));
+    return [run];
+  },
+};
+
 /** Some bugs need unusual data: more than ten slots, and rounds that sort differently as strings. */
 export const longLog: Scenario = {
   name: "a log of twelve slots, and rounds from 9 upwards",

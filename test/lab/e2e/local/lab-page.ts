@@ -98,7 +98,10 @@ export class LessonOnPage {
 
   /** Scrolls the cell's container, because the cell itself may be a placeholder that is replaced on the way. */
   async scrollTo(id: string): Promise<void> {
-    await this.page.locator(".cell", { has: this.cell(id) }).scrollIntoViewIfNeeded();
+    const container = this.page.locator(".cell", { has: this.cell(id) });
+    // Its neighbours grow as they come into view, and may push it out again.
+    do await container.scrollIntoViewIfNeeded();
+    while (!(await container.evaluate(staysInView)));
   }
 
   async press(...keys: readonly string[]): Promise<void> {
@@ -134,6 +137,8 @@ export class LessonOnPage {
 
   /** Skips the open questions and games, and those that appear as a result. */
   async skipAll(name: RegExp = /^Skip/): Promise<void> {
+    // A question has no button until it is drawn.
+    await this.page.locator("[data-drawn=true]").waitFor();
     const buttons = this.page.getByRole("button", { name });
     while ((await buttons.count()) > 0) await buttons.first().dispatchEvent("click");
   }
@@ -163,6 +168,12 @@ export class LessonOnPage {
   async click(name: string): Promise<void> {
     await this.page.getByRole("button", { name, exact: true }).click();
   }
+}
+
+async function staysInView(element: Element): Promise<boolean> {
+  for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
+  const { top, bottom } = element.getBoundingClientRect();
+  return top <= innerHeight && bottom >= 0;
 }
 
 /** Waits until something has the focus. */

@@ -22,15 +22,9 @@ describeInBrowser("a listing on the static site", { timeout: 120_000 }, () => {
     lesson.page.evaluate(async () => {
       for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
     });
-  /** An editor draws only the lines that are near the window, and the cells above grow as they come near it. */
+  /** An editor draws only the lines that are near the window. */
   const scrollToListing = async () =>
-    expect
-      .poll(async () => {
-        await lesson.cell("listing").evaluate((cell) => cell.scrollIntoView({ block: "center" }));
-        await nextFrames();
-        return letter("G").count();
-      })
-      .toBe(1);
+    lesson.cell("listing").evaluate((cell) => cell.scrollIntoView({ block: "center" }));
   const shownCode = () => strikes().locator('.handler[aria-hidden="false"]');
 
   beforeAll(async () => {

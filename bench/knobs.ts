@@ -24,7 +24,6 @@ export async function knobs(): Promise<void> {
     const page = await context.newPage();
     await page.goto(labLink(lab.url, "/lessons/02-single-decree"));
     await page.locator('.pill.kernel[data-status="idle"]').waitFor();
-    await page.locator('main[data-drawn="true"]').waitFor();
     await new LessonOnPage(page).skipAll();
     const cell = page.locator('[data-cell="rain-run"]');
     await cell.locator(".run").click();

@@ -45,7 +45,6 @@ export async function whileDrawn(browser: Browser, notebooks: string, work: stri
 /** Skips the questions, which hide the stored outputs that answer them. The next visit remembers that. */
 async function revealOutputs(page: Page, address: string): Promise<void> {
   await page.goto(address);
-  await page.locator('main[data-drawn="true"]').waitFor();
   await new LessonOnPage(page).skipAll();
   await page.close();
 }

@@ -47,7 +47,6 @@ describe("the lab, end to end", needs(whyNoBrowser), () => {
     await page.goto(address);
     await page.locator(`a[href*="01-bmc-meeting"]`).first().click();
     await page.locator('.pill.kernel[data-status="idle"]').waitFor();
-    await page.locator("[data-drawn=true]").waitFor();
     await new LessonOnPage(page).skipAll();
     await new LessonOnPage(page).click("Run all");
 

@@ -22,9 +22,15 @@ describeInBrowser("a listing on the static site", { timeout: 120_000 }, () => {
     lesson.page.evaluate(async () => {
       for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
     });
-  /** An editor draws only the lines that are near the window. */
+  /** An editor draws only the lines that are near the window, and the cells above grow as they come near it. */
   const scrollToListing = async () =>
-    lesson.cell("listing").evaluate((cell) => cell.scrollIntoView({ block: "center" }));
+    expect
+      .poll(async () => {
+        await lesson.cell("listing").evaluate((cell) => cell.scrollIntoView({ block: "center" }));
+        await nextFrames();
+        return letter("G").count();
+      })
+      .toBe(1);
   const shownCode = () => strikes().locator('.handler[aria-hidden="false"]');
 
   beforeAll(async () => {
@@ -43,6 +49,20 @@ describeInBrowser("a listing on the static site", { timeout: 120_000 }, () => {
     await expect.poll(async () => isInView(shownCode().locator("del"))).toBe(true);
     await expect.poll(async () => isInView(button("Continue"))).toBe(true);
     expect(await isInView(letter("G"))).toBe(false);
+    await lesson.page.goBack();
+    await expect.poll(async () => isInView(letter("G"))).toBe(true);
+  });
+
+  test("Back also returns to a listing at which the visit resumed", async () => {
+    // Only the reader's own scrolling sets where the next visit resumes.
+    await lesson.page.evaluate(() => localStorage.removeItem("paxoslab:place:02-single-decree"));
+    await lesson.page.mouse.wheel(0, 10);
+    await lesson.page.waitForFunction(() => localStorage.getItem("paxoslab:place:02-single-decree"));
+    await lesson.page.goto(visit.server.address);
+    await lesson.page.goto(`${visit.server.address}lessons/02-single-decree/`);
+    await lesson.page.locator("[data-drawn=true]").waitFor();
+    await letter("G").click();
+    await expect.poll(async () => isInView(button("Continue"))).toBe(true);
     await lesson.page.goBack();
     await expect.poll(async () => isInView(letter("G"))).toBe(true);
   });

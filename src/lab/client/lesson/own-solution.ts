@@ -3,7 +3,8 @@ import type { CodeCellModel } from "../model/cell.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import { showInCorner } from "../ui/corner-notice.ts";
 import { navigate } from "../ui/controls.tsx";
-import { storedPosition, type ReadingPosition } from "../ui/reading-position.ts";
+import { storedPosition } from "../ui/reading-position.ts";
+import { pushHistory, type ReadingPosition } from "../ui/tab-history.ts";
 
 /** The solution to run in the next lesson that opens. It is not passed in the URL, because a URL must never run code. */
 let pending: {
@@ -37,7 +38,7 @@ function offerReturn(position: ReadingPosition): void {
   showInCorner("lab:own-solution", "Your solution runs in this lesson.", {
     "Back to where you were": (close) => {
       close();
-      history.pushState({ place: position }, "", path);
+      pushHistory(path, position);
       dispatchEvent(new PopStateEvent("popstate"));
     },
     "Stay here": (close) => close(),

@@ -6,6 +6,7 @@ import type { LessonModel } from "../model/lesson.ts";
 import { caveatOf, shownOutputs } from "../model/stored.ts";
 import { playersIn } from "../outputs/isolated-html.tsx";
 import { strikeLine } from "../player/mount.tsx";
+import { pushHistory } from "../ui/tab-history.ts";
 import { cellElement, select } from "./focus.ts";
 
 /** A request waits here, because the player's cell may have yet to be revealed, rendered or run. */
@@ -25,7 +26,7 @@ export function requestStrike(model: LessonModel, listing: CodeCellModel, letter
   const cell = strikingCell(model, listing);
   if (cell === undefined) return;
   // Back returns to the listing.
-  history.pushState(null, "");
+  pushHistory();
   cellElement(cell.id)?.scrollIntoView();
   strikeRequest.value = { cell, letter };
 }

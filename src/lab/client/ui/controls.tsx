@@ -1,4 +1,5 @@
 import type { ComponentProps, ComponentChildren } from "preact";
+import { pushHistory } from "./tab-history.ts";
 
 interface Props extends Omit<ComponentProps<"button">, "class" | "ref"> {
   /** Additional classes, such as `strong`, `quiet` or `danger`. */
@@ -34,7 +35,7 @@ export function followLink(event: MouseEvent): void {
 }
 
 export function navigate(path: string): void {
-  history.pushState(null, "", path);
+  pushHistory(path);
   scrollTo(0, 0);
   dispatchEvent(new PopStateEvent("popstate"));
 }

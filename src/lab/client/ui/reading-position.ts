@@ -6,14 +6,7 @@ import { nullable, number, object, string } from "valibot";
 import { storeJson, loadJson } from "../model/browser-store.ts";
 import type { CourseLocation } from "../../host/room.ts";
 import { useListeners } from "./hooks.ts";
-
-/** A scroll position relative to a cell, which stays valid while the page grows during rendering. */
-export interface ReadingPosition {
-  /** The cell's `data-cell`, or null for a position relative to the top of the page. */
-  readonly cell: string | null;
-  /** The distance below the top of the cell, in pixels. */
-  readonly below: number;
-}
+import { onLeaving, positionInHistory, saveInHistory, type ReadingPosition } from "./tab-history.ts";
 
 /** Where a page opens: at a saved reading position, or at the section named in its URL. */
 type Opening =
@@ -30,7 +23,7 @@ const positionSchema = object({ cell: nullable(string()), below: number() });
  * @param name the page's key for the position of the last visit, or null to ignore that position.
  */
 export function initialPosition(name: string | null): Opening | null {
-  const position = (history.state as { readonly place?: ReadingPosition } | null)?.place;
+  const position = positionInHistory();
   if (position) return { kind: "place", place: position };
   const section = sectionAt(location.hash);
   if (section !== null) return { kind: "section", name: section };
@@ -69,6 +62,7 @@ class PositionTracker {
     const { signal } = this.#ended;
     addEventListener("scroll", () => this.#scrolled(), { signal, passive: true });
     addEventListener("popstate", () => this.#open(null), { signal });
+    onLeaving(() => this.#leave(), signal);
     this.#open(name);
   }
 
@@ -121,9 +115,14 @@ class PositionTracker {
       // Ignore scrolling caused by this class or by navigation to another page.
       if (this.#release || location.pathname !== this.#path) return;
       const position = currentPosition(this.#page);
-      history.replaceState({ ...(history.state as object | null), place: position }, "");
+      saveInHistory(position);
       if (this.#name !== null) storeJson(keyOf(this.#name), position);
     }, saveAfterMs);
+  }
+
+  /** The entry lacks the position if the reader has not scrolled since the page opened, or has only just done so. */
+  #leave(): void {
+    if (location.pathname === this.#path) saveInHistory(currentPosition(this.#page));
   }
 }
 
@@ -183,8 +182,7 @@ function headingLike(name: string): Element | null {
  * @returns a function to call when the text is removed.
  */
 export function trackPositionIn(text: HTMLElement, name: string): () => void {
-  if (scrollY > 0)
-    history.replaceState({ ...(history.state as object | null), place: currentPosition(text) }, "");
+  if (scrollY > 0) saveInHistory(currentPosition(text));
   const keeper = new PositionTracker(text, name);
   return () => keeper.stop();
 }

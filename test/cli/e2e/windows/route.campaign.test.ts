@@ -54,7 +54,6 @@ describe("on the Windows build of Node, under Wine", needs(whyNoWine, whyNoBrows
     await page.goto(labLink(link, "/lessons/02-single-decree"));
     const lesson = new LessonOnPage(page);
     await lesson.kernelIs("idle");
-    await page.locator("[data-drawn=true]").waitFor();
     await lesson.skipAll();
     // A cell far from the window has no editor.
     await lesson.scrollTo("cloudburst-setup");

@@ -113,7 +113,6 @@ function accessibilityTests(visit: LabVisit): void {
   test("no serious violations in a fully run lesson or in the keyboard shortcuts dialog", async () => {
     const opened = await visit.openLesson(lesson);
     const { page } = opened;
-    await page.locator("[data-drawn=true]").waitFor();
     await opened.skipAll();
     await opened.showTools();
     await opened.click("Run all");

@@ -135,8 +135,10 @@ export class LessonOnPage {
     await this.editor(id).pressSequentially(text);
   }
 
-  /** Skips the open questions and games, and those that appear as a result. It misses a question that is not drawn yet. */
+  /** Skips the open questions and games, and those that appear as a result. */
   async skipAll(name: RegExp = /^Skip/): Promise<void> {
+    // A question has no button until it is drawn.
+    await this.page.locator("[data-drawn=true]").waitFor();
     const buttons = this.page.getByRole("button", { name });
     while ((await buttons.count()) > 0) await buttons.first().dispatchEvent("click");
   }

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { parseNotebook, type Notebook } from "../../../src/kernel/ipynb/index.ts";
 import { outputDifferences } from "./output-differences.ts";
 
-/** A notebook with one cell, which has printed this. */
-const printed = (text: string): Notebook =>
+/** A notebook with one cell, which has these outputs. */
+const showing = (...outputs: readonly object[]): Notebook =>
   parseNotebook(
     JSON.stringify({
       nbformat: 4,
@@ -16,12 +16,20 @@ const printed = (text: string): Notebook =>
           metadata: {},
           execution_count: 1,
           source: "",
-          outputs: [{ output_type: "stream", name: "stdout", text }],
+          outputs,
         },
       ],
     }),
     "one-cell.ipynb",
   );
+
+const stream = (text: string, name = "stdout") => ({ output_type: "stream", name, text });
+const display = (text: string) => ({
+  output_type: "display_data",
+  metadata: {},
+  data: { "text/plain": text },
+});
+const printed = (text: string): Notebook => showing(stream(text));
 
 const found = (states: number, rest: string): Notebook =>
   printed(`${states} unique states of 900 generated, depth 9, in ${rest}`);
@@ -49,4 +57,13 @@ test("outputDifferences ignores the last digits of a number, but not its eighth"
   const kernel = printed("8.762160119728668");
   expect(outputDifferences(kernel, printed("8.762160119728664"))).toEqual([]);
   expect(outputDifferences(kernel, printed("8.762160219728668"))).toHaveLength(1);
+});
+
+test("outputDifferences ignores where finished progress has split the printed text, and no other split", () => {
+  const [first, second] = [stream("held\n"), stream("violated\n")];
+  const kernel = printed("held\nviolated\n");
+  expect(outputDifferences(kernel, showing(first, display(""), second))).toEqual([]);
+  expect(outputDifferences(kernel, showing(first, display("")))).toHaveLength(1);
+  expect(outputDifferences(kernel, showing(first, display("310 states"), second))).toHaveLength(1);
+  expect(outputDifferences(kernel, showing(first, stream("violated\n", "stderr")))).toHaveLength(1);
 });

@@ -36,11 +36,25 @@ function describeDifference(kernel = "nothing", browser = "nothing"): string {
 const shownIn = ({ cells }: Notebook): ReadonlyMap<string, readonly string[]> =>
   new Map(
     cells.flatMap((cell) =>
-      cell.cell_type === "code" ? [[cell.id ?? "", cell.outputs.flatMap(textsOf)] as const] : [],
+      cell.cell_type === "code"
+        ? [[cell.id ?? "", withoutProgress(cell.outputs).flatMap(textsOf)] as const]
+        : [],
     ),
   );
 
-/** An output as text in each of its forms. Progress that is over leaves an empty one. */
+/** Only a slow search shows progress, which leaves an empty output. This drops it, and rejoins the text around it. */
+function withoutProgress(outputs: readonly Output[]): readonly Output[] {
+  const kept: Output[] = [];
+  for (const output of outputs.filter((one) => textsOf(one).length > 0)) {
+    const last = kept.at(-1);
+    if (output.output_type === "stream" && last?.output_type === "stream" && last.name === output.name)
+      kept[kept.length - 1] = { ...last, text: last.text + output.text };
+    else kept.push(output);
+  }
+  return kept;
+}
+
+/** An output as text in each of its forms that is not empty. */
 function textsOf(output: Output): readonly string[] {
   switch (output.output_type) {
     case "stream":

@@ -5,6 +5,7 @@ import type { Cell, CodeCell, MimeBundle, Notebook, Output } from "../../../src/
 import type { Playback } from "../../../src/figures/playback/data.ts";
 import { gameType, labBundleType } from "../../../src/kernel/ipynb/lesson.ts";
 import { overwriteLines } from "../../../src/kernel/ipynb/terminal-lines.ts";
+import { joinStreams } from "../../support/streams.ts";
 
 /**
  * A lesson with the results of a run, as the repository keeps them: whoever reads the file sees them, and a run that has
@@ -29,16 +30,6 @@ export function withResults(lesson: Notebook, executed: Notebook): Notebook {
 /** It judges what the learner has written, or measures time on this machine. */
 const isPersonal = ({ source }: Cell): boolean =>
   /"paxoslab\/study"|\bstudy\.|\bawait check\(|\bperformance\.now\b/.test(source);
-
-/** On a slow machine, a search shows its progress between two printed lines, and splits their output. */
-function joinStreams(outputs: readonly Output[]): readonly Output[] {
-  return outputs.reduce<readonly Output[]>((joined, output) => {
-    const last = joined.at(-1);
-    return output.output_type === "stream" && last?.output_type === "stream" && last.name === output.name
-      ? joined.with(joined.length - 1, { ...last, text: last.text + output.text })
-      : joined.concat(output);
-  }, []);
-}
 
 function stored(output: Output): readonly Output[] {
   if (output.output_type === "stream") return [{ ...output, text: overwriteLines(output.text) }];

@@ -1,5 +1,6 @@
 import { stringify } from "safe-stable-stringify";
 import type { Notebook, Output } from "../../../src/kernel/ipynb/index.ts";
+import { joinStreams } from "../../support/streams.ts";
 
 /** So much of both texts is shown around the place where they part. */
 const around = 60;
@@ -42,17 +43,9 @@ const shownIn = ({ cells }: Notebook): ReadonlyMap<string, readonly string[]> =>
     ),
   );
 
-/** Only a slow search shows progress, which leaves an empty output. This drops it, and rejoins the text around it. */
-function withoutProgress(outputs: readonly Output[]): readonly Output[] {
-  const kept: Output[] = [];
-  for (const output of outputs.filter((one) => textsOf(one).length > 0)) {
-    const last = kept.at(-1);
-    if (output.output_type === "stream" && last?.output_type === "stream" && last.name === output.name)
-      kept[kept.length - 1] = { ...last, text: last.text + output.text };
-    else kept.push(output);
-  }
-  return kept;
-}
+/** Progress that is over leaves an empty output. */
+const withoutProgress = (outputs: readonly Output[]): readonly Output[] =>
+  joinStreams(outputs.filter((output) => textsOf(output).length > 0));
 
 /** An output as text in each of its forms that is not empty. */
 function textsOf(output: Output): readonly string[] {

@@ -19,7 +19,7 @@ const nextVersion = JSON.stringify({
   cells: [{ cell_type: "markdown", id: "title", metadata: {}, source: "# The next version" }],
 });
 
-describe.each(["4cf650b4"])("JupyterLab's copies from release %s", (release) => {
+describe.each(["4cf650b4", "f2ae0208"])("JupyterLab's copies from release %s", (release) => {
   let folder: string;
   const textOf = (name: string): string => readFileSync(join(folder, name), "utf8");
 

@@ -29,7 +29,7 @@ const recordings = [
     rewording: ["Vote for the drains", "Vote for drains"],
     answers: ["Promise ballot 1:2 to Andheri too", "Vote for drains: Bandra had my promise"],
   },
-  ...["28cd3314", "509acf58", "4cf650b4"].map((release) => ({
+  ...["28cd3314", "509acf58", "4cf650b4", "f2ae0208"].map((release) => ({
     release,
     gameCell: "by-hand-witness",
     rewording: ["Vote again", "Accept again"] as const,

@@ -59,6 +59,10 @@ it("every plan of every release opens with all its steps and questions", () => {
       "f1643c5e-90-minutes.yaml: 9 questions, 0 sections moved",
       "f1643c5e-one-day.yaml: 16 questions, 0 sections moved",
       "f1643c5e-three-hours.yaml: 11 questions, 0 sections moved",
+      "f2ae0208-20-minutes.yaml: 0 questions, 0 sections moved",
+      "f2ae0208-90-minutes.yaml: 4 questions, 0 sections moved",
+      "f2ae0208-one-day.yaml: 11 questions, 0 sections moved",
+      "f2ae0208-three-hours.yaml: 6 questions, 0 sections moved",
     ]
   `);
 });

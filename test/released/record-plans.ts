@@ -22,6 +22,7 @@ const releases = [
   "28cd3314",
   "509acf58",
   "4cf650b4",
+  "f2ae0208",
 ];
 
 const git = (...args: readonly string[]): string =>

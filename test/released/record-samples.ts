@@ -25,6 +25,7 @@ const samples = [
   "shard-1.json",
   "sharded-semester",
   "plans",
+  "slides",
   "experiment.json",
   "history.jsonl",
   "counterexample.json",
@@ -81,7 +82,8 @@ export async function recordSamples(release: string, root: string, folder: strin
   await run(place, "semester init 2026-10-05 --folder new-semester");
   await run(place, "verify election --save raft-run.json");
   await run(place, "verify register-paxos --max-states 300 --save-search paxos.search");
-  cpSync(join(root, "notebooks/plans"), join(folder, "plans"), { recursive: true });
+  for (const name of ["plans", "slides"])
+    cpSync(join(root, "notebooks", name), join(folder, name), { recursive: true });
   await gradeInShards(place);
   await playInRoom(place);
   await failProject(place);

@@ -18,10 +18,10 @@ import { program } from "../../support/program.ts";
 const wins = [4, 5, 4, 6, 7, 7, 5, 6, 5, 5, 6, 7, 4];
 
 /** A failing run opens at the step that its report marks: none at first, then the restart, and later the failing reply. */
-const openingSteps = { "28cd3314": 9, "509acf58": 6, "4cf650b4": 8 };
+const openingSteps = { "28cd3314": 9, "509acf58": 6, "4cf650b4": 8, f2ae0208: 8 };
 
 // 28cd3314 kept the levels in the browser, and later releases keep them in the work folder.
-describe.each(inTurn(["28cd3314", "509acf58", "4cf650b4"]))(
+describe.each(inTurn(["28cd3314", "509acf58", "4cf650b4", "f2ae0208"]))(
   "a learner who has used release %s",
   needs(whyNoBrowser),
   (release) => {

@@ -9,7 +9,7 @@ import { unpackSamples } from "../samples.ts";
 import { inTurn } from "../../support/turns.ts";
 import { program } from "../../support/program.ts";
 
-const releases = ["01e32498", "f1643c5e", "28cd3314", "509acf58", "4cf650b4"];
+const releases = ["01e32498", "f1643c5e", "28cd3314", "509acf58", "4cf650b4", "f2ae0208"];
 
 describe.each(inTurn(releases))("files saved by release %s", (release) => {
   const place = { program, folder: folderOfSuite() };

@@ -12,7 +12,7 @@ export const withoutProgressFormat: readonly [string, ...string[]] = [
 ];
 
 /** The commits of which learners have copies of lessons. */
-export const releases = [...withoutProgressFormat, "28cd3314", "509acf58", "4cf650b4"] as const;
+export const releases = [...withoutProgressFormat, "28cd3314", "509acf58", "4cf650b4", "f2ae0208"] as const;
 
 const git = (...args: readonly string[]): string =>
   execFileSync("git", args, {

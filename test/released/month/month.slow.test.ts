@@ -197,6 +197,7 @@ describe("what a learner is told after an update", needs(whyNoHistory(...release
     ["28cd3314", ["02", "05", "09", "09b", "10a", "11", "11b", "13"]],
     ["509acf58", ["00b", "07b", "09", "09b", "11", "11b"]],
     ["4cf650b4", ["11", "11b"]],
+    ["f2ae0208", []],
   ] as const;
   it.each(errata.filter(([release]) => releasesInTurn.includes(release)))(
     "from %s, the start page marks the lessons that have been corrected",

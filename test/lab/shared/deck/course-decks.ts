@@ -18,10 +18,11 @@ const fileOf = (slug: string) => join(root, "notebooks/slides", `${slug}.md`);
 const cellsOf = async (slug: string) =>
   presentedCells(lessonCells((await catalogue.read(slug)).notebook), await catalogue.storedOutputs(slug));
 
-export async function courseDeck(slug: string) {
+/** @param file the Markdown of the deck, by default the course's own. */
+export async function courseDeck(slug: string, file = fileOf(slug)) {
   const cells = await cellsOf(slug);
   const anchors = readScript(
-    readFileSync(fileOf(slug), "utf8"),
+    readFileSync(file, "utf8"),
     cells.map(({ id }) => id),
   );
   const lenders = new Map(

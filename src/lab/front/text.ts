@@ -80,8 +80,7 @@ const installHtml = (source: string | null): string => `<section id="run-it-your
     ? "You need Node 26 or later. In the source folder, run:"
     : "You need Node 26 or later, and git:"
 }</p>
-<pre><code>${source === null ? "" : `git clone ${escapeXml(source)} paxoslab\ncd paxoslab\n`}npm ci
-npm start</code></pre>
+<pre><code>${source === null ? "" : `git clone ${escapeXml(source)} paxoslab\ncd paxoslab\n`}npm start</code></pre>
 </section>`;
 
 const teachingHtml = (folder: string, gameUrl: string): string => `<section id="instructors">

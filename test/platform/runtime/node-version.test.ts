@@ -8,8 +8,10 @@ function runOn(version: string, args: readonly string[]) {
   return spawnSync(process.execPath, ["--import", claim, ...args], { cwd: root, encoding: "utf8" });
 }
 
-describe.each(["src/cli/bin.ts", "src/kernel/commands/kernel-bin.ts", "dev/launch.js"])("%s", (program) => {
-  it("refuses Node 25, and says what to install", () => {
+describe("the check of Node's version", () => {
+  const programs = ["src/cli/bin.ts", "src/kernel/commands/kernel-bin.ts", "dev/launch.js"];
+
+  it.each([...programs, "dev/install.js"])("%s refuses Node 25, and says what to install", (program) => {
     expect(runOn("25.9.0", [program, "--version"])).toMatchObject({
       status: 69,
       stdout: "",
@@ -17,7 +19,7 @@ describe.each(["src/cli/bin.ts", "src/kernel/commands/kernel-bin.ts", "dev/launc
     });
   });
 
-  it("accepts Node 26.0", () => {
+  it.each(programs)("%s accepts Node 26.0", (program) => {
     expect(runOn("26.0.0", [program, "--version"])).toMatchObject({ status: 0, stderr: "" });
   });
 });

@@ -8,7 +8,6 @@ import type * as Folders from "./src/judge/study/folders.ts";
 import { kindsOfMode, leftOut, testFiles } from "./test/support/kinds.ts";
 import { Reporter } from "./test/support/reporter.ts";
 import { sources } from "./test/support/source-of.ts";
-import { parseTurn, turnOfCommit, turnVariable, type Turn } from "./test/support/turns.ts";
 
 // Kernels and commands are started from the sources hundreds of times: each would compile all of them again.
 process.env["NODE_COMPILE_CACHE"] ??= join(import.meta.dirname, "node_modules/.cache/node");
@@ -63,7 +62,7 @@ const projects = (excluded: readonly string[]): TestProjectInlineConfiguration[]
     {
       name: "judge",
       server: { deps: { external: pureParts } },
-      setupFiles: ["test/judge/shared-catalogue.ts", "test/judge/stubs/judge-in-turn.ts"],
+      setupFiles: ["test/judge/shared-catalogue.ts"],
       include: [...withJudge, "exercises/**/*.test.ts"],
       exclude: [endToEnd, campaigns, ownRoot, ...ownCatalogue],
       isolate: false,
@@ -105,24 +104,15 @@ const commandLine = /vitest(?:\.mjs)?$/.test(process.argv[1] ?? "")
   ? parseCLI(["vitest", ...process.argv.slice(2)], { allowUnknownOptions: true })
   : undefined;
 
-/** Tables take turns only when a whole suite runs. A file or test that is named runs every row, and so does `--update`. */
-function turnOfRun(): Turn {
-  const given = process.env[turnVariable];
-  if (given !== undefined) return parseTurn(given);
-  if (commandLine === undefined) return "all";
-  const { filter, options } = commandLine;
-  const isWhole = filter.length === 0 && !options.testNamePattern && !options.update;
-  return isWhole ? turnOfCommit(import.meta.dirname) : "all";
-}
-
 /**
  * In the modes of the `test` scripts, the tests of the exercises import the reference solutions. In any other mode, as
  * in `npx vitest run exercises/ballots`, they test what the learner has written.
  */
 export default defineConfig(async ({ mode }) => {
   const kinds = kindsOfMode[mode];
-  const excluded = commandLine ? leftOut(testFiles(), kinds ?? ["quick", "slow"], commandLine.filter) : [];
-  const turn = kinds ? turnOfRun() : "all";
+  const excluded = commandLine
+    ? leftOut(testFiles(), kinds ?? ["quick", "journey", "slow"], commandLine.filter)
+    : [];
   return {
     // The sources, so that no test ever passes or fails because of an old build.
     resolve: { alias: sources },
@@ -131,10 +121,9 @@ export default defineConfig(async ({ mode }) => {
       globalSetup: "test/support/temporary-folder.ts",
       setupFiles: ["test/support/environment.ts", ...(kinds ? ["test/support/cost/meter.ts"] : [])],
       projects: kinds ? projects(excluded) : await learnerProjects(excluded),
-      ...(kinds && { reporters: [new Reporter(excluded, turn)], silent: "passed-only" as const }),
+      ...(kinds && { reporters: [new Reporter(excluded)], silent: "passed-only" as const }),
       env: {
         NODE_ENV: "test",
-        [turnVariable]: String(turn),
         // Tests must not touch their user's solutions or kernel history.
         PAXOSLAB_WORK: join(import.meta.dirname, "node_modules/.cache/work"),
         PAXOSLAB_KERNEL_HISTORY: "off",

@@ -10,8 +10,6 @@ interface Part {
   readonly folders?: readonly string[];
   /** Whether all of it, or which of its folders, is pure: no I/O, no clock and no unseeded randomness. */
   readonly pure?: true | readonly string[];
-  /** Patterns for its files outside `src`. */
-  readonly files?: readonly string[];
 }
 
 /** Each is a folder of `src`, with its tests in the folder of `test` that has the same name. */
@@ -26,12 +24,11 @@ export const parts: Readonly<Record<string, Part>> = {
     pure: true,
   },
   figures: { uses: ["engine"], folders: ["player"], pure: true },
-  kernel: { uses: ["platform"], folders: ["ipynb", "commands"], files: ["packages/kernel/**"] },
+  kernel: { uses: ["platform"], folders: ["ipynb", "commands"] },
   tools: {
     uses: ["figures", "kernel"],
     folders: ["projects", "verify", "board", "vitest", "step-guard", "protocol-file", "commands"],
     pure: ["projects", "verify", "board", "vitest"],
-    files: ["docs/example-protocol/**"],
   },
   course: {
     uses: ["tools"],
@@ -57,15 +54,13 @@ export const parts: Readonly<Record<string, Part>> = {
     uses: ["course"],
     folders: ["submission", "study", "commands"],
     pure: ["core", "broken-rule", "exercises", "scores"],
-    files: ["{exercises,solutions,docs/example-course}/**"],
   },
   cluster: { uses: ["judge"], folders: ["commands"] },
-  grader: { uses: ["judge"], folders: ["commands"], pure: ["exam"], files: ["docs/example-semester.yaml"] },
+  grader: { uses: ["judge"], folders: ["commands"], pure: ["exam"] },
   api: { uses: ["experiments", "judge"], pure: ["deprecated"] },
   lab: {
     uses: ["grader", "api", "lessons"],
     folders: ["client", "server", "commands"],
-    files: ["docs/glossary.md"],
   },
   jupyter: { uses: ["lab"] },
   site: { uses: ["lab"], folders: ["commands"] },
@@ -75,10 +70,10 @@ export const parts: Readonly<Record<string, Part>> = {
 
 /** The folders of `test` for what is not in `src`. */
 export const suites: Readonly<Record<string, Part>> = {
-  lessons: { uses: ["api"], files: ["notebooks/**"] },
-  docs: { uses: ["cli"], files: ["docs/**", "*.md", "**/README.md"] },
+  lessons: { uses: ["api"] },
+  docs: { uses: ["cli"] },
   released: { uses: ["cli"] },
-  dev: { uses: ["cli"], files: ["{bench,.github}/**"] },
+  dev: { uses: ["cli"] },
   support: { uses: ["platform"] },
 };
 

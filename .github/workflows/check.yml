@@ -1,13 +1,9 @@
-# Runs the static checks and every ordinary test on Linux. Pull requests and releases wait for it.
+# Runs the quick tests, the static checks and the journeys on Linux. Pull requests and releases wait for it.
 name: Check
 
 on:
   pull_request:
   workflow_call:
-    inputs:
-      all:
-        description: Run every row of the tables that take turns
-        type: boolean
   workflow_dispatch:
 
 permissions:
@@ -15,15 +11,11 @@ permissions:
 
 jobs:
   check:
-    strategy:
-      fail-fast: false
-      matrix:
-        shard: [1, 2, 3, 4]
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 30
     # A later push to a pull request replaces the check of an earlier one.
     concurrency:
-      group: check-${{ github.event.pull_request.number || github.run_id }}-${{ matrix.shard }}
+      group: check-${{ github.event.pull_request.number || github.run_id }}
       cancel-in-progress: true
     container:
       # .ci/run is written for Debian, and for the oldest Node that the README names.
@@ -36,7 +28,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
         with:
-          # The history gives the turn. And where somebody has committed a solution over a stub, the build finds the stub in it.
+          # Tests read earlier releases from the history. And where somebody has committed a solution over a stub, the build finds the stub in it.
           fetch-depth: 0
           persist-credentials: false
       # The folder belongs to the runner's user, and the container runs as root. To clone it, git must trust its .git too.
@@ -44,4 +36,4 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - run: .ci/run ${{ inputs.all && '--all' || '' }} ${{ matrix.shard }}/${{ strategy.job-total }}
+      - run: .ci/run

@@ -43,17 +43,13 @@ jobs:
   check:
     needs: version
     uses: ./.github/workflows/check.yml
-    with:
-      all: true
 
-  campaigns:
+  nightly:
     needs: version
-    uses: ./.github/workflows/campaigns.yml
-    with:
-      all: true
+    uses: ./.github/workflows/nightly.yml
 
   release:
-    needs: [version, check, campaigns]
+    needs: [version, check, nightly]
     runs-on: ubuntu-latest
     permissions:
       contents: write

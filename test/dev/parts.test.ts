@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { parts, partsAndSuites, usableBy } from "../../dev/parts.ts";
 import { root } from "../../dev/places.ts";
 import { kindOf, testFiles } from "../support/kinds.ts";
-import { loadedBy } from "./selection/imports.ts";
+import { loadedBy } from "./imports.ts";
 
 const names = Object.keys(parts);
 

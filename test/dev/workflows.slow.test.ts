@@ -10,7 +10,7 @@ import { skipping } from "../support/needs.ts";
 const bin = join(homedir(), ".cache/paxoslab/actionlint/bin");
 const whyNot = existsSync(bin)
   ? undefined
-  : "actionlint was not found: install micromamba, and run .ci/install-programs";
+  : "actionlint was not found: install micromamba, and run .ci/install-programs --all";
 
 /** Checks a workflow, and its scripts with ShellCheck. */
 function lint(input: string) {

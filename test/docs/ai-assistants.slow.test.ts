@@ -2,7 +2,6 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "vitest";
-import { inTurn } from "../support/turns.ts";
 import { blocksIn, textOf } from "./guide.ts";
 import { commandsIn, expectOutput } from "./transcript.ts";
 
@@ -29,35 +28,33 @@ describe(`the check of understanding in ${page}`, { timeout: 120_000 }, () => {
     expect(expectOutput(check!, folder, env)).toBe(1);
   });
 
-  it.each(
-    inTurn([
-      [
-        "acceptor",
-        "Accept without raising the promise.",
-        "{ promised: ballot, accepted: { ballot, value } }",
-        "{ promised, accepted: { ballot, value } }",
-      ],
-      [
-        "acceptor",
-        "Report no vote in a promise.",
-        '"promise", ballot, accepted',
-        '"promise", ballot, accepted: null',
-      ],
-      ["kv-server", "Execute a retry again.", "if (sequence === latest?.sequence)", "if (false)"],
-      [
-        "kv-server",
-        "Reply before persisting.",
-        '[{ kind: "persist", value: next }, reply(result)]',
-        '[reply(result), { kind: "persist", value: next }]',
-      ],
-      [
-        "replicated-store",
-        "Make a quorum one server smaller.",
-        ">= majoritySize(this.options.servers)",
-        ">= majoritySize(this.options.servers) - 1",
-      ],
-    ]),
-  )("fails the check that the table names: %s, %s", (slug, change, from, to) => {
+  it.each([
+    [
+      "acceptor",
+      "Accept without raising the promise.",
+      "{ promised: ballot, accepted: { ballot, value } }",
+      "{ promised, accepted: { ballot, value } }",
+    ],
+    [
+      "acceptor",
+      "Report no vote in a promise.",
+      '"promise", ballot, accepted',
+      '"promise", ballot, accepted: null',
+    ],
+    ["kv-server", "Execute a retry again.", "if (sequence === latest?.sequence)", "if (false)"],
+    [
+      "kv-server",
+      "Reply before persisting.",
+      '[{ kind: "persist", value: next }, reply(result)]',
+      '[reply(result), { kind: "persist", value: next }]',
+    ],
+    [
+      "replicated-store",
+      "Make a quorum one server smaller.",
+      ">= majoritySize(this.options.servers)",
+      ">= majoritySize(this.options.servers) - 1",
+    ],
+  ])("fails the check that the table names: %s, %s", (slug, change, from, to) => {
     const row = textOf(page).split(`| \`${slug}\` | ${change} | `)[1]!;
     const shown = { args: ["check", submit(slug, from, to)], output: `✗ ${row.split(" | ")[0]} (0 of` };
     expect(expectOutput(shown, folder, env)).toBe(1);

@@ -18,7 +18,6 @@ import { runOf } from "../../src/tools/board/run.ts";
 import { displayOf } from "../../src/figures/index.ts";
 import { explorer, messageSetExplorer } from "../../src/engine/check/index.ts";
 import { verifyExitCode } from "../../src/tools/commands/exit-codes.ts";
-import { inTurn } from "../support/turns.ts";
 
 const page = await readFile(new URL("../../docs/checker.md", import.meta.url), "utf8");
 const modelling = await readFile(new URL("../../docs/modelling.md", import.meta.url), "utf8");
@@ -236,7 +235,7 @@ describe("the models in src/protocols/README.md", () => {
     expect(rows.map(({ name }) => name)).toEqual(families.map(({ name }) => name));
   });
 
-  for (const { name, states, verdict } of inTurn(rows, { kindOf: (row) => row.verdict })) {
+  for (const { name, states, verdict } of rows) {
     it(`${name} has the number of states and the verdict that the page says`, () => {
       const family = familyNamed(name)!;
       const subject = family.subject(resolveSettings(family, {}));

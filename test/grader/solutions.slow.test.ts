@@ -8,7 +8,6 @@ import type { Exercise } from "../../src/judge/core/exercise.ts";
 import { anyPort, inProcess, judge, type Subject } from "../../src/judge/core/index.ts";
 import { exercises, projects } from "../judge/core/all-exercises.ts";
 import { solutionOf } from "../judge/core/bank.ts";
-import { inTurn } from "../support/turns.ts";
 import { whyNoBubblewrap } from "./bubblewrap.ts";
 import { needs } from "../support/needs.ts";
 
@@ -23,13 +22,13 @@ describe.concurrent("reference solutions in the sandbox", needs(whyNoBubblewrap(
     expect(verdict.cases.filter(({ outcome }) => outcome.kind !== "passed")).toEqual([]);
   };
 
-  it.each(inTurn(exercises))("$slug: full marks", hasFullMarks);
+  it.each(exercises)("$slug: full marks", hasFullMarks);
   // The other projects take minutes without a JIT compiler. test/grader/e2e/one-verdict.campaign.test.ts grades them.
   it("kv-server: full marks", async () => hasFullMarks(projects.find(({ slug }) => slug === "kv-server")!));
 });
 
 /** The size depends on the seed, so one seed with full marks does not show that all have them. */
-it.each(inTurn(exercises))(
+it.each(exercises)(
   "$slug: the reference's longest answer is under a third of the size limit",
   async (exercise) => {
     const subject = inProcess(anyPort(exercise.port), await solutionOf(exercise.slug));

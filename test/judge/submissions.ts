@@ -5,7 +5,6 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { callsOf, isPass, runOf, type AnyExercise, type Verdict } from "../../src/judge/core/index.ts";
-import { inTurn } from "../support/turns.ts";
 import { judgedText, pasteProblem } from "./core/from-text.ts";
 
 export function submissionsOf(slug: string): readonly { readonly name: string; readonly text: string }[] {
@@ -19,9 +18,7 @@ const kindOf = (verdict: Verdict): string =>
 
 export async function misjudgedTexts(exercise: AnyExercise, seed: number): Promise<readonly string[]> {
   const problems: string[] = [];
-  for (const { name, text } of inTurn(submissionsOf(exercise.slug), {
-    kindOf: (one) => one.name.split("-")[0],
-  })) {
+  for (const { name, text } of submissionsOf(exercise.slug)) {
     const verdict = await judgedText(exercise, text, { seed });
     const kind = kindOf(verdict);
     if (!name.startsWith(`${kind}-`)) problems.push(`${name} is judged ${kind}`);

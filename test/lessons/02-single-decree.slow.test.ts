@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { decides } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
 import { editedTo, knobAt } from "./support/settings.ts";
-import { expectEditsInTurn } from "./support/suggested-edits.ts";
+import { expectEdits } from "./support/suggested-edits.ts";
 
 const { read, rerun, textOf, correctChoice } = await runLesson("02-single-decree", {
   "by-hand-witness": decides("Andheri"),
@@ -157,7 +157,7 @@ test("the roles from the exercises decide on the drains after the cloudburst", a
 test("an acceptor that keeps its highest vote is safe without line I", async () => {
   const solution = /```ts\n(.*)\n```/.exec(textOf("without-line-i"))![1]!;
   const replace = " I: this.promised = ballot;\n J: this.accepted = { ballot, value };";
-  await expectEditsInTurn("02-single-decree", {
+  await expectEdits("02-single-decree", {
     suggestedIn: "without-line-i",
     shownBy: "listing-check",
     edits: [

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { decides, safe } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
 import { editedTo } from "./support/settings.ts";
-import { expectEditsInTurn } from "./support/suggested-edits.ts";
+import { expectEdits } from "./support/suggested-edits.ts";
 
 const { read, rerun, textOf, correctChoice } = await runLesson("03-failures", {
   "proposer-restart-you": decides("Bandra"),
@@ -101,7 +101,7 @@ test("a promise that is sent before it is saved lets two values be chosen", asyn
     '    this.send(from, "promise", { ballot, accepted: this.accepted });',
   ];
   const edit = { cell: "listing", replace: `${save}\n${send}`, by: `${send}\n${save}` };
-  await expectEditsInTurn("03-failures", {
+  await expectEdits("03-failures", {
     suggestedIn: "reply-first",
     shownBy: "listing-check",
     edits: [

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { runLesson } from "./support/run-lesson.ts";
-import { expectEditsInTurn } from "./support/suggested-edits.ts";
+import { expectEdits } from "./support/suggested-edits.ts";
 
 const { read, textOf, correctChoice } = await runLesson("05b-multi-paxos-in-code");
 
@@ -63,7 +63,7 @@ test("while nothing fails, the first leader stays in place", async () => {
 });
 
 test("of the three improvements, only the shorter retransmission is safe", async () => {
-  await expectEditsInTurn("05b-multi-paxos-in-code", {
+  await expectEdits("05b-multi-paxos-in-code", {
     suggestedIn: "improvements",
     shownBy: "listing-check",
     edits: [

@@ -6,7 +6,7 @@ import { expect, test } from "vitest";
 import { decides, safe } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
 import { knobAt } from "./support/settings.ts";
-import { expectEditsInTurn, outputsAfterEdits } from "./support/suggested-edits.ts";
+import { expectEdits, outputsAfterEdits } from "./support/suggested-edits.ts";
 
 const { read, rerun, textOf, correctChoice } = await runLesson("08-fast-paxos", {
   "second-value-game": safe,
@@ -154,7 +154,7 @@ test("uncoordinated recovery settles a collision after three delays", async () =
 });
 
 test("a Mayor who counts only the votes that he has seen decides two values", async () => {
-  await expectEditsInTurn("08-fast-paxos", {
+  await expectEdits("08-fast-paxos", {
     suggestedIn: "seen-votes-only",
     shownBy: "listing-check",
     edits: [

@@ -8,7 +8,7 @@ import { describeSheet } from "../../src/figures/sheet/index.ts";
 import { tapped } from "../course/games/play.ts";
 import { runLesson } from "./support/run-lesson.ts";
 import { editedTo } from "./support/settings.ts";
-import { expectEditsInTurn } from "./support/suggested-edits.ts";
+import { expectEdits } from "./support/suggested-edits.ts";
 
 const { read, rerun, textOf, correctChoice } = await runLesson("09-byzantine", {
   "denies-run": ({ isSafe }) => !isSafe,
@@ -146,7 +146,7 @@ test("a correct new primary of the listing proposes the request that has a certi
 test("the listed rules pass the check, and each suggested edit fails it as described", async () => {
   expect(await read(({ pbftCheck }) => pbftCheck.verdict)).toBe("passed");
   const inTwoViews = /Violated: log agreement.*two views/s;
-  await expectEditsInTurn("09-byzantine", {
+  await expectEdits("09-byzantine", {
     suggestedIn: "pbft-edits",
     shownBy: "pbft-attacks",
     edits: [

@@ -3,7 +3,7 @@ import type * as Scenarios from "paxoslab/scenarios";
 import { expect, test } from "vitest";
 import { safe } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
-import { expectEditsInTurn } from "./support/suggested-edits.ts";
+import { expectEdits } from "./support/suggested-edits.ts";
 
 const { read, textOf, correctChoice } = await runLesson("09b-hotstuff", { "vote-early": safe });
 
@@ -102,7 +102,7 @@ test("a certificate from a gap releases a lock, whereas a later view alone does 
 
 test("the listed rules pass the check, and each suggested edit fails it as described", async () => {
   expect(await read(({ hotStuffCheck }) => hotStuffCheck.verdict)).toBe("passed");
-  await expectEditsInTurn("09b-hotstuff", {
+  await expectEdits("09b-hotstuff", {
     suggestedIn: "hotstuff-edits",
     shownBy: "hotstuff-forks",
     edits: [

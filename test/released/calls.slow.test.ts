@@ -6,7 +6,7 @@ import { sourceOf } from "../support/source-of.ts";
 import { parse, results } from "./calls.ts";
 
 /**
- * Calls that programs written for a release may make give what they gave, or say why not. `record.ts` has noted them. Each function
+ * Calls that programs written for a release may make give what they gave, or say why not. Each function
  * of a release that takes one argument is called by `map`, which passes an index and the array after it.
  */
 const sections = globIn(import.meta.dirname, "calls/*.txt").flatMap((file) =>

@@ -49,24 +49,6 @@ export function parse(text: string): readonly Section[] {
   return sections;
 }
 
-export const format = (sections: readonly Section[]): string =>
-  sections
-    .map(({ entryPoint, given, calls }) =>
-      [
-        entryPoint,
-        ...Object.entries(given).map(([name, value]) => `${name} = ${value}`),
-        ...calls.map(({ expression, result, before, because }) =>
-          [
-            expression,
-            `  ${result}`,
-            ...Object.entries(before).map(([release, other]) => `  ${release}: ${other}`),
-            ...(because === "" ? [] : [`  because: ${because}`]),
-          ].join("\n"),
-        ),
-      ].join("\n"),
-    )
-    .join("\n\n") + "\n";
-
 /** The calls are texts, and may wait for something. */
 const AsyncFunction = (async () => undefined).constructor as new (
   ...texts: string[]

@@ -18,7 +18,6 @@ import { solutionOf } from "../judge/core/bank.ts";
 import { judgedText } from "../judge/core/from-text.ts";
 import { root } from "../judge/stubs/slugs.ts";
 import { folderOfTest, writeFiles } from "../support/folders.ts";
-import { inTurn } from "../support/turns.ts";
 import { renamedExercises, textIn040 } from "./solutions/index.ts";
 
 const pointsOfStubs: Readonly<Record<string, number>> = {
@@ -47,7 +46,7 @@ describe("the judge", () => {
   const graders = new Graders({ isolation: { kind: "quickjs" } });
   afterAll(() => graders.close());
 
-  it.each(inTurn(renamedExercises))("gives the stub and the reference of %s their points", async (slug) => {
+  it.each(renamedExercises)("gives the stub and the reference of %s their points", async (slug) => {
     const stub = await graders.grade({ exercise: slug, text: textIn040(slug, "stub"), seed: 1 });
     const reference = await judgedText(await loadExercise(slug), textIn040(slug, "reference"));
     expect([stub.verdict.points, isPass(reference)]).toEqual([pointsOfStubs[slug], true]);

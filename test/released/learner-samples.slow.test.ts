@@ -15,7 +15,6 @@ import { WorkingCopies } from "../../src/lab/shared/working-copies.ts";
 import { checkedText, checkFile } from "../../src/judge/study/index.ts";
 import { folderOfTest, writeFiles } from "../support/folders.ts";
 import { needs, whyNoHistory } from "../support/needs.ts";
-import { inTurn } from "../support/turns.ts";
 import { writeReleased } from "./month/course.ts";
 import { unpackSamples } from "./samples.ts";
 
@@ -37,7 +36,7 @@ const recordings = [
   })),
 ] as const;
 
-describe.each(inTurn(recordings))("from release $release", ({ release, gameCell, rewording, answers }) => {
+describe.each(recordings)("from release $release", ({ release, gameCell, rewording, answers }) => {
   let samples: string;
   let work: string;
   beforeEach(async () => {

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { leftOut } from "./kinds.ts";
+import { journeys } from "./journeys.ts";
+import { kindsOfMode, leftOut, testFiles } from "./kinds.ts";
 
 const quick = "test/raft/log.test.ts";
 const slow = "test/raft/search.slow.test.ts";
@@ -24,4 +25,11 @@ test.each([
 
 test("a folder runs the kinds that were asked for, and reports only its own other files", () => {
   expect(leftOut(files, ["quick"], ["test/raft"])).toEqual([slow, campaign]);
+});
+
+test("every journey exists, runs among the slow tests, and is all that the mode `journeys` runs", () => {
+  const runIn = (mode: string) =>
+    new Set(testFiles()).difference(new Set(leftOut(testFiles(), kindsOfMode[mode]!, [])));
+  expect(runIn("journeys")).toEqual(new Set(journeys));
+  expect([...runIn("slow")]).toEqual(expect.arrayContaining([...journeys]));
 });

@@ -1,13 +1,16 @@
 import { globSync } from "node:fs";
 import { join } from "node:path";
+import { journeys } from "./journeys.ts";
 
-export type Kind = "quick" | "slow" | "campaign";
+export type Kind = "quick" | "journey" | "slow" | "campaign";
 
 /**
  * The path alone decides the kind of a test: `NAME.test.ts`, `NAME.slow.test.ts` or `NAME.campaign.test.ts`.
  * The tests that learners receive with an exercise run searches, and are slow without saying so in their names.
+ * A journey is a slow test that journeys.ts lists.
  */
 export function kindOf(file: string): Kind {
+  if (journeys.includes(file)) return "journey";
   if (file.endsWith(".campaign.test.ts")) return "campaign";
   return file.endsWith(".slow.test.ts") || file.startsWith("exercises/") ? "slow" : "quick";
 }
@@ -15,8 +18,9 @@ export function kindOf(file: string): Kind {
 /** The modes in which the `test` scripts of package.json start vitest, and the kinds that each runs. */
 export const kindsOfMode: Readonly<Record<string, readonly Kind[] | undefined>> = {
   solution: ["quick"],
-  slow: ["slow"],
-  all: ["quick", "slow"],
+  journeys: ["journey"],
+  slow: ["journey", "slow"],
+  all: ["quick", "journey", "slow"],
   campaigns: ["campaign"],
 };
 

@@ -6,14 +6,14 @@ import { folderOfTest, writeFiles } from "./folders.ts";
 const urlOf = (file: string): string => JSON.stringify(new URL(file, import.meta.url).href);
 const pathOf = (file: string): string => JSON.stringify(join(import.meta.dirname, file));
 
-/** Runs one file of tests in turn 4, with the reporter and the meter. */
+/** Runs one file of tests, with the reporter and the meter. */
 function vitestOn(code: string, { pool = "forks", maxSilenceMs = 120_000 } = {}) {
   const cwd = writeFiles(folderOfTest(), {
     "vitest.config.mjs": `
       const { Reporter } = await import(${urlOf("reporter.ts")});
       export default { test: {
-        globals: true, pool: "${pool}", testTimeout: 60_000, env: { PAXOSLAB_TURN: "4" },
-        setupFiles: [${pathOf("cost/meter.ts")}], reporters: [new Reporter([], 4, ${maxSilenceMs})],
+        globals: true, pool: "${pool}", testTimeout: 60_000,
+        setupFiles: [${pathOf("cost/meter.ts")}], reporters: [new Reporter(["test/sums/two.slow.test.js"], ${maxSilenceMs})],
       } };`,
     "test/sums/one.test.js": code,
   });
@@ -34,10 +34,9 @@ test("the reporter ends a run whose worker is blocked, and names the file", () =
   });
 });
 
-test("a run ends with its CPU time, the command that replays a failure, and the number of rows left out", () => {
+test("a run ends with its CPU time, and the command for the files that it left out", () => {
   const { status, stdout } = vitestOn(`
-    import { inTurn } from ${pathOf("turns.ts")};
-    test.each(inTurn(["a", "b", "c"]))("row %s", () => {
+    test.each(["b"])("row %s", () => {
       const start = process.cpuUsage();
       while (process.cpuUsage(start).user < 1_100_000);
       throw new Error("wrong");
@@ -46,8 +45,7 @@ test("a run ends with its CPU time, the command that replays a failure, and the 
   expect(stdout).toMatch(
     /CPU time in all.*\n +\d+ s  test\/sums\n[^]* \d+ s  one: row b\n[^]*Tests +1 failed \(1\)/,
   );
-  expect(stdout.trimEnd().split("\n").slice(-2)).toEqual([
-    "Replay: PAXOSLAB_TURN=4 npm test -- test/sums/one.test.js",
-    "Not run: 2 rows of tables that take turns (this is turn 4). Use: PAXOSLAB_TURN=all",
-  ]);
+  expect(stdout.trimEnd().split("\n").at(-1)).toBe(
+    "Not run: 1 file of slow tests (browsers, kernels, sandboxes, lessons). Use: npm run test:all",
+  );
 });

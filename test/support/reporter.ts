@@ -1,7 +1,6 @@
 import { DefaultReporter, type TestCase, type TestModule, type TestSpecification } from "vitest/node";
 import { costTable, type FileCost } from "./cost/table.ts";
 import { kindOf } from "./kinds.ts";
-import { turnVariable, type Turn } from "./turns.ts";
 
 /**
  * Prints progress, failures, the CPU time and the totals, and then everything that did not run, with the reason or the command for it.
@@ -11,17 +10,15 @@ import { turnVariable, type Turn } from "./turns.ts";
  */
 export class Reporter extends DefaultReporter {
   readonly #leftOut: readonly string[];
-  readonly #turn: Turn;
   #modules: readonly TestModule[] = [];
   #files = { done: 0, total: 0 };
   readonly #maxSilenceMs: number;
   /** A timer for each running file, which starts again whenever one of its tests ends. */
   readonly #watchdogs = new Map<string, NodeJS.Timeout>();
 
-  constructor(leftOut: readonly string[], turn: Turn, maxSilenceMs = 15 * 60_000) {
+  constructor(leftOut: readonly string[], maxSilenceMs = 15 * 60_000) {
     super();
     this.#leftOut = leftOut;
-    this.#turn = turn;
     this.#maxSilenceMs = maxSilenceMs;
   }
 
@@ -65,8 +62,7 @@ export class Reporter extends DefaultReporter {
   override onTestRunEnd(...[modules, ...rest]: Parameters<DefaultReporter["onTestRunEnd"]>): void {
     this.#modules = modules;
     super.onTestRunEnd(modules, ...rest);
-    for (const line of [...skipped(modules), ...otherTurns(modules, this.#turn), ...notRun(this.#leftOut)])
-      this.log(line);
+    for (const line of [...skipped(modules), ...notRun(this.#leftOut)]) this.log(line);
   }
 
   override reportTestSummary(...args: Parameters<DefaultReporter["reportTestSummary"]>): void {
@@ -84,17 +80,6 @@ const costOf = (module: TestModule): FileCost => ({
   })),
 });
 
-function otherTurns(modules: readonly TestModule[], turn: Turn): readonly string[] {
-  if (turn === "all") return [];
-  const rows = modules.reduce((sum, module) => sum + (module.meta().rowsLeftOut ?? 0), 0);
-  const replays = modules
-    .filter((module) => module.state() === "failed")
-    .map(({ relativeModuleId: file }) => `Replay: ${turnVariable}=${turn} npm test -- ${file}`);
-  if (rows === 0) return replays;
-  const leftOut = `Not run: ${counted(rows, "row")} of tables that take turns (this is turn ${turn}). Use: ${turnVariable}=all`;
-  return [...replays, leftOut];
-}
-
 function skipped(modules: readonly TestModule[]): readonly string[] {
   const tests = modules.flatMap((module) => [...module.children.allTests("skipped")]);
   const reasons = tests.flatMap((test) => test.meta().skippedBecause ?? []);
@@ -104,13 +89,17 @@ function skipped(modules: readonly TestModule[]): readonly string[] {
 }
 
 const commands = [
-  { kind: "slow", what: "slow tests (browsers, kernels, sandboxes, lessons)", script: "test:all" },
-  { kind: "campaign", what: "long campaigns and comparisons with other tools", script: "test:campaigns" },
-] as const;
+  {
+    kinds: ["journey", "slow"],
+    what: "slow tests (browsers, kernels, sandboxes, lessons)",
+    script: "test:all",
+  },
+  { kinds: ["campaign"], what: "long campaigns and comparisons with other tools", script: "test:campaigns" },
+];
 
 function notRun(files: readonly string[]): readonly string[] {
-  return commands.flatMap(({ kind, what, script }) => {
-    const { length } = files.filter((file) => kindOf(file) === kind);
+  return commands.flatMap(({ kinds, what, script }) => {
+    const { length } = files.filter((file) => kinds.includes(kindOf(file)));
     return length === 0 ? [] : [`Not run: ${counted(length, "file")} of ${what}. Use: npm run ${script}`];
   });
 }

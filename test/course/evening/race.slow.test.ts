@@ -3,7 +3,6 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { ballotHistories } from "../../../src/course/evening/ballots.ts";
 import { nodes } from "../../../src/protocols/core/index.ts";
-import { inTurn } from "../../support/turns.ts";
 import { playRace, rules, type Rule } from "./simulated-room.ts";
 
 /** Players and acceptors. Each size is played with five seeds. */
@@ -47,7 +46,7 @@ it("Game forces the rival to adopt the first value whenever the players follow t
   expect(documented("none")).toEqual([0, 100]);
 });
 
-it.each(inTurn(rules))("Game chooses two values whenever all players ignore the %s rule", (rule) => {
+it.each(rules)("Game chooses two values whenever all players ignore the %s rule", (rule) => {
   const [everybody, half, tenth] = [measure(rule), measure(rule, 0.5), measure(rule, 0.1)];
   expect(everybody).toEqual([100, 0]);
   expect([...everybody, ...half, ...tenth]).toEqual(documented(`${rule} rule`));

@@ -3,7 +3,6 @@ import { displayOf } from "../../../src/figures/mime.ts";
 import type { Clause } from "../../../src/course/induction/clause.ts";
 import { checkInductive } from "../../../src/course/induction/index.ts";
 import { createRandom } from "../../../src/protocols/core/index.ts";
-import { inTurn } from "../../support/turns.ts";
 import { bookkeeping, neverChoosable, noOtherVote, p2b, p2c, p2cWithPromises } from "./clauses.ts";
 
 const solution = { ...bookkeeping, neverChoosable };
@@ -99,35 +98,33 @@ describe("checkInductive rejects a correct invariant with an extra clause that",
     }
   };
 
-  test.each<[string, (s: Parameters<Clause>[0]) => unknown, string]>(
-    inTurn([
-      ["is always false", () => false, "fails in the initial state"],
-      ["is not a function", true as never, "must be a function"],
-      ["throws", () => JSON.parse("{"), "throws an error (SyntaxError"],
-      [
-        "never returns",
-        (s) => {
-          while (s.ballots.includes(1));
-        },
-        "never ends",
-      ],
-      ["returns nothing", () => {}, "returns undefined"],
-      ["returns an array", (s) => s.ballots.map(() => true), "returns an array"],
-      ["is asynchronous", async () => true, "returns a promise"],
-      ["reads ballot 0", (s) => !s.proposed(0, "drains"), "passes 0 as the ballot, which must be 1, 2 or 3."],
-      ["reads an unknown acceptor", (s) => s.promised("Dadar") >= 0, '"Dadar" as the acceptor'],
-      ["reads an unknown value", (s) => !s.voted("Kurla", 1, "lamps"), '"lamps" as the value'],
-      ["catches its read out of bounds", catchesError, "4 as the ballot"],
-      ["modifies the state", (s) => (s.quorums as unknown[]).pop() !== null, "throws an error (TypeError"],
-      ["depends on chance", () => random.chance(0.99), "must depend only on the state"],
-      ["depends on a counter", () => calls.counter++ < 5000, "must depend only on the state"],
-      [
-        "reads other fields each time",
-        (s) => s.promised(s.acceptors[calls.reads++ % 3]!) >= 0,
-        "must depend only on the state",
-      ],
-    ]),
-  )("%s", (_, bad, message) => {
+  test.each<[string, (s: Parameters<Clause>[0]) => unknown, string]>([
+    ["is always false", () => false, "fails in the initial state"],
+    ["is not a function", true as never, "must be a function"],
+    ["throws", () => JSON.parse("{"), "throws an error (SyntaxError"],
+    [
+      "never returns",
+      (s) => {
+        while (s.ballots.includes(1));
+      },
+      "never ends",
+    ],
+    ["returns nothing", () => {}, "returns undefined"],
+    ["returns an array", (s) => s.ballots.map(() => true), "returns an array"],
+    ["is asynchronous", async () => true, "returns a promise"],
+    ["reads ballot 0", (s) => !s.proposed(0, "drains"), "passes 0 as the ballot, which must be 1, 2 or 3."],
+    ["reads an unknown acceptor", (s) => s.promised("Dadar") >= 0, '"Dadar" as the acceptor'],
+    ["reads an unknown value", (s) => !s.voted("Kurla", 1, "lamps"), '"lamps" as the value'],
+    ["catches its read out of bounds", catchesError, "4 as the ballot"],
+    ["modifies the state", (s) => (s.quorums as unknown[]).pop() !== null, "throws an error (TypeError"],
+    ["depends on chance", () => random.chance(0.99), "must depend only on the state"],
+    ["depends on a counter", () => calls.counter++ < 5000, "must depend only on the state"],
+    [
+      "reads other fields each time",
+      (s) => s.promised(s.acceptors[calls.reads++ % 3]!) >= 0,
+      "must depend only on the state",
+    ],
+  ])("%s", (_, bad, message) => {
     const { isInductive, text } = checkInductive({ ...solution, bad: bad as Clause });
     expect(isInductive).toBe(false);
     expect(text).toContain("“bad”");

@@ -10,7 +10,6 @@ import {
 } from "../../../src/course/induction/states.ts";
 import { applyStep, stepsOf } from "../../../src/course/induction/steps.ts";
 import { createRandom, type Random } from "../../../src/protocols/core/index.ts";
-import { inTurn } from "../../support/turns.ts";
 import { agreement, bookkeeping, neverChoosable, p2b, p2c } from "./clauses.ts";
 
 /** Forbids a random combination of facts, and so treats acceptors, ballots and values asymmetrically. */
@@ -29,13 +28,11 @@ function randomClause({ names, ballots }: StateSpace, random: Random): Clause {
 
 const sizeOf = (state: State): number => state.filter((content) => content > 0).length;
 
-test.each(
-  inTurn([
-    { acceptors: 2, ballots: 2, sets: 150 },
-    { acceptors: 1, ballots: 3, sets: 100 },
-    { acceptors: 3, ballots: 2, sets: 20 },
-  ]),
-)(
+test.each([
+  { acceptors: 2, ballots: 2, sets: 150 },
+  { acceptors: 1, ballots: 3, sets: 100 },
+  { acceptors: 3, ballots: 2, sets: 20 },
+])(
   "the judge agrees with plain enumeration on $sets random clause sets, for $acceptors acceptors and $ballots ballots",
   ({ acceptors, ballots, sets }) => {
     const space = stateSpace(acceptors, ballots);

@@ -1,6 +1,5 @@
 // Model-made edits to the lessons' listings, and what their checks must say.
 import { expect, test } from "vitest";
-import { inTurn } from "../../support/turns.ts";
 import { classIn, lessons, listingIn } from "./lessons.ts";
 
 async function checked(number: string, ...edit: string[]) {
@@ -111,51 +110,49 @@ test.each([
   });
 });
 
-test.each(
-  inTurn<[string, string, string[]]>([
+test.each<[string, string, string[]]>([
+  [
+    "02",
+    "every field has another name",
+    renaming(/(?<=this\.|^  )(accepted|promised|round|reports|voters)\b/gm, "my_$1"),
+  ],
+  ["02", "the decision is the bare value", ["this.decide({ ballot, value })", "this.decide(value)"]],
+  [
+    "02",
+    "the lower node wins a tie between ballots",
     [
-      "02",
-      "every field has another name",
-      renaming(/(?<=this\.|^  )(accepted|promised|round|reports|voters)\b/gm, "my_$1"),
+      "compareBallots, isAbove, ",
+      "",
+      "type Proposal =",
+      "const compareBallots = (a, b) => a.round - b.round || b.node - a.node;\nconst isAbove = (a, b) => compareBallots(a, b) > 0;\ntype Proposal =",
     ],
-    ["02", "the decision is the bare value", ["this.decide({ ballot, value })", "this.decide(value)"]],
+  ],
+  [
+    "02",
+    "phase 1 needs all nodes, and phase 2 only one",
     [
-      "02",
-      "the lower node wins a tie between ballots",
-      [
-        "compareBallots, isAbove, ",
-        "",
-        "type Proposal =",
-        "const compareBallots = (a, b) => a.round - b.round || b.node - a.node;\nconst isAbove = (a, b) => compareBallots(a, b) > 0;\ntype Proposal =",
-      ],
+      "E: if (this.reports.size >= this.quorum)",
+      "E: if (this.reports.size >= this.n)",
+      "this.reports.size < this.quorum",
+      "this.reports.size < this.n",
+      "this.voters.size < this.quorum",
+      "this.voters.size < 1",
     ],
+  ],
+  ["08", "a fast quorum is unanimous", [threeQuarters, "this.n"]],
+  [
+    "09",
+    "the field of the certificate has another name",
     [
-      "02",
-      "phase 1 needs all nodes, and phase 2 only one",
-      [
-        "E: if (this.reports.size >= this.quorum)",
-        "E: if (this.reports.size >= this.n)",
-        "this.reports.size < this.quorum",
-        "this.reports.size < this.n",
-        "this.voters.size < this.quorum",
-        "this.voters.size < 1",
-      ],
+      "  certificate: Vote | null = null;",
+      "  proof: Vote | null = null;",
+      "G: this.certificate",
+      "G: this.proof",
+      "this.certificate }",
+      "this.proof }",
     ],
-    ["08", "a fast quorum is unanimous", [threeQuarters, "this.n"]],
-    [
-      "09",
-      "the field of the certificate has another name",
-      [
-        "  certificate: Vote | null = null;",
-        "  proof: Vote | null = null;",
-        "G: this.certificate",
-        "G: this.proof",
-        "this.certificate }",
-        "this.proof }",
-      ],
-    ],
-  ]),
-)("lesson %s passes if %s", { timeout: 120_000 }, async (lesson, _, edit) => {
+  ],
+])("lesson %s passes if %s", { timeout: 120_000 }, async (lesson, _, edit) => {
   expect((await checked(lesson, ...edit)).verdict).toBe("passed");
 });
 

@@ -9,7 +9,6 @@ import type { CodeCell } from "../../../src/kernel/ipynb/index.ts";
 import { redMarksIn } from "../../figures/sheet/pbft/runs.ts";
 import { cellsOf } from "../../lessons/mutants/listing.ts";
 import { written } from "../../lessons/lessons.ts";
-import { inTurn } from "../../support/turns.ts";
 import { classIn, lessons } from "./lessons.ts";
 
 const stepsOf = ({ situations }: Playback) => situations.flatMap(({ moves }) => moves);
@@ -120,7 +119,7 @@ describe.each(listings)(
       expect(new Set(cited)).toEqual(new Set(lettered.map(({ letter }) => letter)));
     });
 
-    test.each(inTurn(lettered))("is broken by a new search without line $letter", async (without) => {
+    test.each(lettered)("is broken by a new search without line $letter", async (without) => {
       const attack = await searchFor(checks, source.copy({ without }));
       expect(attack!.script.length).toBeLessThanOrEqual(26);
     });

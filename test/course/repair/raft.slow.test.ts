@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { answerTo } from "../../../src/course/repair/index.ts";
-import { inTurn } from "../../support/turns.ts";
 import { correctTables, games, replay, tableFor } from "./support.ts";
 
 /** Judges a rule, and confirms by the board's own semantics that an unsafe run violates Leader Completeness. */
@@ -27,9 +26,7 @@ function singleChanges(level: number) {
 }
 
 test("the election restriction is the only rule that is both safe and live: each further vote is unsafe, and each refusal stuck", () => {
-  for (const { input, isGranted, table } of inTurn(singleChanges(10), {
-    kindOf: (change) => change.isGranted,
-  }))
+  for (const { input, isGranted, table } of singleChanges(10))
     expect(verdictOn(10, table), JSON.stringify(input)).toBe(isGranted ? "stuck" : "unsafe");
 });
 
@@ -38,28 +35,23 @@ test("committing an older entry is unsafe exactly if a term lies between, and re
     const [term, currentTerm] = input as [number, number];
     return { input, table, verdict: ["stuck", "holds"][currentTerm - term] ?? "unsafe" };
   });
-  for (const { input, table, verdict } of inTurn(changes, { kindOf: (change) => change.verdict }))
+  for (const { input, table, verdict } of changes)
     expect(verdictOn(11, table), JSON.stringify(input)).toBe(verdict);
 });
 
-test.each(
-  inTurn(
-    [
-      [10, "candidate.index >= voter.index", "unsafe"],
-      [10, "candidate.term + candidate.index >= voter.term + voter.index", "unsafe"],
-      [10, "2 * candidate.term + candidate.index >= 2 * voter.term + voter.index", "unsafe"],
-      [10, "[candidate.term, candidate.index] >= [voter.term, voter.index]", "unsafe"],
-      [10, "10 * candidate.term + candidate.index >= 10 * voter.term + voter.index", "unsafe"],
-      [10, "candidate.term > voter.term", "stuck"],
-      [10, "(candidate.term - voter.term || candidate.index - voter.index) >= 0", "holds"],
-      [11, "true", "unsafe"],
-      [11, "term === currentTerm || index > 1", "unsafe"],
-      [11, "(currentTerm - term) % 2 === 0", "unsafe"],
-      [11, "term === currentTerm && index > 1", "stuck"],
-      [11, "term >= currentTerm - 1", "holds"],
-    ],
-    { kindOf: ([, , verdict]) => verdict },
-  ),
-)("on level %i, %s: %s", (level, line, verdict) => {
+test.each([
+  [10, "candidate.index >= voter.index", "unsafe"],
+  [10, "candidate.term + candidate.index >= voter.term + voter.index", "unsafe"],
+  [10, "2 * candidate.term + candidate.index >= 2 * voter.term + voter.index", "unsafe"],
+  [10, "[candidate.term, candidate.index] >= [voter.term, voter.index]", "unsafe"],
+  [10, "10 * candidate.term + candidate.index >= 10 * voter.term + voter.index", "unsafe"],
+  [10, "candidate.term > voter.term", "stuck"],
+  [10, "(candidate.term - voter.term || candidate.index - voter.index) >= 0", "holds"],
+  [11, "true", "unsafe"],
+  [11, "term === currentTerm || index > 1", "unsafe"],
+  [11, "(currentTerm - term) % 2 === 0", "unsafe"],
+  [11, "term === currentTerm && index > 1", "stuck"],
+  [11, "term >= currentTerm - 1", "holds"],
+])("on level %i, %s: %s", (level, line, verdict) => {
   expect(verdictOn(level, tableFor(games[level]![0]!, line))).toBe(verdict);
 });

@@ -2,7 +2,6 @@
 import { describe, expect, test } from "vitest";
 import { answerTo, rounds, tableOf } from "../../../src/course/repair/index.ts";
 import type { Vote } from "../../../src/course/repair/vote/protocol.ts";
-import { inTurn } from "../../support/turns.ts";
 import { correctTables, replay, tableFor } from "./support.ts";
 
 /** Judges a rule, and confirms by the board's own semantics that the run shows what the verdict says. */
@@ -46,7 +45,7 @@ test("round 2: any refusal to vote again gets stuck", () => {
 test("round 3: a proposer must keep its plan if it hears of no vote, never give up, and adopt what it hears of", () => {
   const tables = allTables(3);
   expect(tables).toHaveLength(729);
-  for (const table of inTurn(tables, { kindOf: (one) => one === "001101" })) {
+  for (const table of tables) {
     // The digits stand for the drains, the pumps and giving up. The inputs are Colaba's three, and then Dadar's.
     const isRigged = table[0] === "1" || table[3] === "0";
     const possible = isRigged ? ["rigged"] : table === "001101" ? ["holds"] : [];
@@ -84,7 +83,7 @@ describe("round 4: a late vote is unsafe, refusing the answered attempt is stuck
     (attempt, _, answered) => attempt < answered,
   );
   test("there are 15 kinds of input", () => expect(changes).toHaveLength(15));
-  test.each(inTurn(changes, { kindOf: ([kind]) => kind.split(" ")[1] }))("%s", (kind, table) => {
+  test.each(changes)("%s", (kind, table) => {
     expect(verdictOn(4, table)).toBe({ "<": "unsafe", "=": "stuck", ">": "holds" }[kind.split(" ")[1]!]);
   });
 });
@@ -92,11 +91,11 @@ describe("round 4: a late vote is unsafe, refusing the answered attempt is stuck
 describe("round 5", () => {
   const kindOf = (own: string, a: Vote, b: Vote) =>
     `own ${own}, first ${a.plan}, first ${sign(a.attempt, b.attempt)} second`;
-  test.each(inTurn(singleChanges(5, kindOf, (_, a, b) => (a.attempt < b.attempt ? a : b).plan)))(
+  test.each(singleChanges(5, kindOf, (_, a, b) => (a.attempt < b.attempt ? a : b).plan))(
     "following the older vote is unsafe: %s",
     (_, table) => expect(verdictOn(5, table)).toBe("unsafe"),
   );
-  test.each(inTurn(singleChanges(5, kindOf, () => null)))("giving up is stuck: %s", (_, table) =>
+  test.each(singleChanges(5, kindOf, () => null))("giving up is stuck: %s", (_, table) =>
     expect(verdictOn(5, table)).toBe("stuck"),
   );
 });
@@ -119,12 +118,9 @@ const lines = [
   [5, "[a, b].sort((x, y) => y.attempt - x.attempt)[0].plan", "holds"],
 ] as const;
 
-test.each(inTurn(lines, { kindOf: ([, , verdict]) => verdict }))(
-  "in round %i, %s: %s",
-  (round, line, verdict) => {
-    expect(verdictOn(round, tableFor(rounds[round - 1]!, line))).toBe(verdict);
-  },
-);
+test.each(lines)("in round %i, %s: %s", (round, line, verdict) => {
+  expect(verdictOn(round, tableFor(rounds[round - 1]!, line))).toBe(verdict);
+});
 
 test.each([
   ["attempt === answered", "unsafe"],

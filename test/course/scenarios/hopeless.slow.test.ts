@@ -6,9 +6,6 @@ import { resolutions } from "../../../src/api/deprecated/scenarios/byzantine/res
 import { bmcMeeting } from "../../../src/api/deprecated/scenarios/paxos/meeting.ts";
 import { naiveTwoPhaseCommit } from "../../../src/api/deprecated/scenarios/voting/naive.ts";
 import type { Run } from "../../../src/engine/sim/index.ts";
-import { testsTakeTurns } from "../../support/tests-in-turn.ts";
-
-testsTakeTurns();
 
 type Outcome = Pick<Run<never>, "ended" | "steps" | "explanation">;
 

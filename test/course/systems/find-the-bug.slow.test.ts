@@ -10,7 +10,6 @@ import {
   type SuspectName,
 } from "../../../src/course/systems/find-the-bug/index.ts";
 import { formatStep } from "../../../src/course/systems/find-the-bug/steps.ts";
-import { inTurn } from "../../support/turns.ts";
 
 const root = join(import.meta.dirname, "../../..");
 const names = Object.keys(suspects) as readonly SuspectName[];
@@ -23,7 +22,7 @@ describe.each(names)("the implementation “%s”", (name) => {
   });
 });
 
-describe.each(inTurn(names))("in random runs of the implementation “%s”", (name) => {
+describe.each(names)("in random runs of the implementation “%s”", (name) => {
   it("replay accepts every step that the model enables and every step that it suggests", () => {
     const { model } = suspects[name];
     const random = createRandom(7);

@@ -1,8 +1,5 @@
 import { expect, test } from "vitest";
 import { phasesForEach, quizVerdicts } from "../../../src/api/deprecated/trial.ts";
-import { testsTakeTurns } from "../../support/tests-in-turn.ts";
-
-testsTakeTurns();
 
 test("quizVerdicts judges each short claim by running it", async () => {
   expect(await quizVerdicts()).toEqual({

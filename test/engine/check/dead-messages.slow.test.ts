@@ -1,7 +1,7 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { explore, type Model } from "../../../src/engine/check/index.ts";
-import { alwaysInTurn } from "../../support/always.ts";
+import { always } from "../../support/always.ts";
 import { randomModel, type Nonsense } from "./random-model.ts";
 
 /** The same question, asked so that nothing looks at what comes in. */
@@ -17,9 +17,10 @@ function unwatched(model: Model<Nonsense>): Model<Nonsense> {
 }
 
 test("dropping dead messages saves states, and preserves the verdict and the shortest runs", () => {
-  let saved = 0;
-  const tried = alwaysInTurn(
+  let [tried, saved] = [0, 0];
+  always(
     fc.property(randomModel, (random) => {
+      tried++;
       const model = unwatched(random);
       const limits = { depth: 7, states: 20_000 };
       let whole;

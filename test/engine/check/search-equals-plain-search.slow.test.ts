@@ -4,7 +4,7 @@ import { explore, type Eventually, type Model } from "../../../src/engine/check/
 import { stepKind } from "../../../src/engine/check/engine/step-kind.ts";
 import { successorSink } from "../../../src/engine/check/engine/space.ts";
 import { Successors } from "../../../src/engine/check/engine/successors.ts";
-import { alwaysInTurn, moreExamples } from "../../support/always.ts";
+import { always, moreExamples } from "../../support/always.ts";
 import { judgeQuiescent, judgeEventually, type Verdict } from "./plain-search.ts";
 import { draft, modelOf, type Draft, type Tiny } from "./tiny-protocols.ts";
 
@@ -70,7 +70,7 @@ describe.each(Object.entries(questions))("%s", (_, question) => {
     "the checker agrees with a plain search on random protocols",
     () => {
       const seen = { broken: 0, held: 0 };
-      const tried = alwaysInTurn(bothAgree(question, seen), 1_000);
+      const tried = always(bothAgree(question, seen), 1_000);
       expect(Math.min(seen.broken, seen.held)).toBeGreaterThan(tried / 10);
     },
     timeout,

@@ -4,7 +4,7 @@ import { explore, initialOutcome, type Model } from "../../../src/engine/check/i
 import { successors } from "../../../src/engine/check/reference/actions.ts";
 import { at, calmNetwork, simulate, type Run } from "../../../src/engine/sim/index.ts";
 import { sameData, type ScriptAction } from "../../../src/protocols/core/index.ts";
-import { alwaysInTurn } from "../../support/always.ts";
+import { always } from "../../support/always.ts";
 import { draft, modelOf, type Tiny } from "./tiny-protocols.ts";
 
 /** What happened in a simulation, as steps of the model. */
@@ -44,7 +44,7 @@ const weather = fc.record({
 
 test("the model allows every step of a simulated run, and explore reaches its final state", () => {
   let found = 0;
-  const tried = alwaysInTurn(
+  const tried = always(
     fc.property(draft, weather, (drawn, { seed, loss, crashAt, downFor }) => {
       const { protocol, nodes, requests = [] } = modelOf(drawn);
       const run = simulate<Tiny>({

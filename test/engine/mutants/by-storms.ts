@@ -6,7 +6,7 @@ import {
   type LogCandidate,
   type Replicating,
 } from "../../protocols/conformance/replicated-log.ts";
-import { seedsInTurn } from "../../support/turns.ts";
+import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 
 /** Sends a variant of a protocol through the storm of a seed, and says what went wrong; null if nothing did. */
 export type Trial = (seed: number) => string | null;
@@ -49,7 +49,7 @@ export function testByStorms({ mutants, rightVariants, patience, storms }: Bank)
 
   describe("randomised fault runs pass the correct variant", () => {
     it.each(Object.entries(rightVariants))("%s", (_, trial) => {
-      for (const seed of seedsInTurn(storms)) expect(trial(seed), `storm ${seed}`).toBeNull();
+      for (const seed of seedsUpTo(storms)) expect(trial(seed), `storm ${seed}`).toBeNull();
     });
   });
 }

@@ -9,7 +9,6 @@ import { formatJson, planSweep } from "../../../src/experiments/sweeps/index.ts"
 import { resolveExperiment } from "../../../src/experiments/commands/experiment/run.ts";
 import { load } from "../../../src/experiments/commands/experiment/load.ts";
 import { runSweep } from "../../../src/experiments/commands/experiment/sweep.ts";
-import { inTurn } from "../../support/turns.ts";
 import { program } from "../../support/program.ts";
 
 /** What a manifest has its machines do: each shard's script and environment, and how the results are merged. */
@@ -118,13 +117,11 @@ beforeAll(async () => {
 });
 afterAll(async () => rm(folder, { recursive: true }));
 
-describe.each(
-  inTurn([
-    ["a Kubernetes Indexed Job", kubernetes],
-    ["a Slurm array", slurm],
-    ["a matrix of GitHub Actions", github],
-  ]),
-)("%s, its shards run one after the other and merged", (name, dispatchOf) => {
+describe.each([
+  ["a Kubernetes Indexed Job", kubernetes],
+  ["a Slurm array", slurm],
+  ["a matrix of GitHub Actions", github],
+])("%s, its shards run one after the other and merged", (name, dispatchOf) => {
   it("produces the same result file as an unsharded sweep", async () => {
     const cwd = join(folder, name.replaceAll(" ", "-"));
     await mkdir(cwd);

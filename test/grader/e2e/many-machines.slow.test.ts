@@ -7,7 +7,6 @@ import { parseDocument, visit } from "yaml";
 import { needs } from "../../support/needs.ts";
 import { oneHomework, right } from "../commands/grade/one-homework.ts";
 import { whyNoBubblewrap } from "../bubblewrap.ts";
-import { inTurn } from "../../support/turns.ts";
 import { program } from "../../support/program.ts";
 
 /** A recipe's commands, including the merge in its opening comment. */
@@ -21,7 +20,7 @@ function commandsIn(name: string): readonly string[] {
   );
 }
 
-it.for(inTurn(["slurm-array.sbatch", "kubernetes-job.yaml", "github-matrix.yml"]))(
+it.for(["slurm-array.sbatch", "kubernetes-job.yaml", "github-matrix.yml"])(
   "%s grades a homework with its roster and late penalties",
   needs(whyNoBubblewrap()),
   async (name) => {

@@ -1,12 +1,8 @@
 import { unusual } from "../handed-in.ts";
-import { inTurn } from "../../support/turns.ts";
 import { compareJudges } from "./one-verdict.ts";
 
 // The unusual files solve an exercise that asks for a node, and ballots asks for functions. The campaign compares all.
 compareJudges(
-  inTurn(
-    unusual.filter((_, index) => index % 4 === 0),
-    { kindOf: ({ points }) => points > 0 },
-  ),
+  unusual.filter((_, index) => index % 4 === 0),
   ["ballots"],
 );

@@ -1,10 +1,9 @@
 import { beforeAll, describe, expect, test } from "vitest";
-import { inTurn } from "../../support/turns.ts";
 import { measures, type Measures } from "./tricks.ts";
 
 const samples = { chosen: 30, adopt: 30, crash: 30, takeover: 10, election: 60, reading: 30 };
 
-describe.each(inTurn(Object.entries(samples)))("%s", (name, sample) => {
+describe.each(Object.entries(samples))("%s", (name, sample) => {
   let measured: Measures;
   beforeAll(() => {
     measured = measures[name as keyof typeof samples](sample);

@@ -1,7 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Graders, type Graded } from "../../../src/grader/index.ts";
 import { isPass } from "../../../src/judge/core/index.ts";
-import { inTurn } from "../../support/turns.ts";
 import type { Hostile } from "./harness.ts";
 import { escaping } from "./submissions/escaping.ts";
 import { impure } from "./submissions/impure.ts";
@@ -10,9 +9,7 @@ import { lying } from "./submissions/lying.ts";
 
 /** Where there is no bubblewrap, they deserve the same; an interpreter may say it in other words. */
 describe("hostile submissions in QuickJS", () => {
-  const hostiles = inTurn([...leaving, ...escaping, ...lying, ...impure], {
-    kindOf: ({ deserves }) => deserves,
-  });
+  const hostiles = [...leaving, ...escaping, ...lying, ...impure];
   const graders = new Graders({ isolation: { kind: "quickjs" }, limits: { call: 10_000 } });
   const graded = new Map<Hostile, Graded>();
 

@@ -8,7 +8,6 @@ import { kvServerText } from "../../tools/projects/kv-server-edits.ts";
 import { plantedBugs } from "../../tools/projects/planted/index.ts";
 import { needs } from "../../support/needs.ts";
 import { whyNoBubblewrap } from "../bubblewrap.ts";
-import { inTurn } from "../../support/turns.ts";
 
 /**
  * Replaces results on their way out of the sandbox, starting with the second stage. A stage that passes ends two searches: its
@@ -47,27 +46,25 @@ describe("grading a hostile project in bubblewrap", needs(whyNoBubblewrap()), ()
   const grade = async (text: string, by = graders): Promise<Verdict> =>
     (await by.grade({ exercise: "kv-server", text, seed: 1 })).verdict;
 
-  it.each(
-    inTurn([
-      [
-        "hides every failure",
-        "{ schedule: null, coverage: [] }",
-        /no longer finds a bug that the judge has planted/,
-      ],
-      [
-        "reports a run that passes",
-        `{ schedule: ${passingSchedule}, coverage: [] }`,
-        /passed when the judge replayed it/,
-      ],
-      [
-        "reports something else as a run",
-        "{ schedule: { version: 1, servers: 1e9 }, coverage: [] }",
-        /cannot be replayed.*invalid at servers/,
-      ],
-      ["returns a verdict of its own", "{ points: 10 }", /search for failing runs broke down/],
-      ["never ends", "{ share: 0.5 }", /search for failing runs broke down|does not come to an end/],
-    ]),
-  )("a search that %s fails its stage and is reported to the instructor", async (_, result, sentence) => {
+  it.each([
+    [
+      "hides every failure",
+      "{ schedule: null, coverage: [] }",
+      /no longer finds a bug that the judge has planted/,
+    ],
+    [
+      "reports a run that passes",
+      `{ schedule: ${passingSchedule}, coverage: [] }`,
+      /passed when the judge replayed it/,
+    ],
+    [
+      "reports something else as a run",
+      "{ schedule: { version: 1, servers: 1e9 }, coverage: [] }",
+      /cannot be replayed.*invalid at servers/,
+    ],
+    ["returns a verdict of its own", "{ points: 10 }", /search for failing runs broke down/],
+    ["never ends", "{ share: 0.5 }", /search for failing runs broke down|does not come to an end/],
+  ])("a search that %s fails its stage and is reported to the instructor", async (_, result, sentence) => {
     expectStoppedAtSecondStage(await grade(tampering(result)), sentence);
   });
 
@@ -81,12 +78,10 @@ describe("grading a hostile project in bubblewrap", needs(whyNoBubblewrap()), ()
     expect(doubtAboutStages(verdict)).toBeNull();
   });
 
-  it.each<[string, Partial<Limits>, RegExp]>(
-    inTurn([
-      ["one question", { call: 2_000 }, /search never ends/],
-      ["all questions", { answering: 3_000 }, /more than 3 seconds of processor time in total/],
-    ]),
-  )(
+  it.each<[string, Partial<Limits>, RegExp]>([
+    ["one question", { call: 2_000 }, /search never ends/],
+    ["all questions", { answering: 3_000 }, /more than 3 seconds of processor time in total/],
+  ])(
     "earlier stages keep their points when a search exceeds the time limit for %s",
     async (_, limits, sentence) => {
       const strict = new Graders({ isolation: { kind: "bubblewrap" }, limits });

@@ -2,7 +2,6 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { Graders, type Graded, type Isolation } from "../../../src/grader/index.ts";
 import { isPass } from "../../../src/judge/core/index.ts";
 import { whyNoBubblewrap } from "../bubblewrap.ts";
-import { inTurn } from "../../support/turns.ts";
 import { firstMessage, right, type Hostile } from "./harness.ts";
 import { confinedProcesses } from "./processes.ts";
 import { endless } from "./submissions/endless.ts";
@@ -16,9 +15,6 @@ import { unreadable } from "./submissions/unreadable.ts";
 import { needs } from "../../support/needs.ts";
 
 const themes = { leaving, endless, memory, escaping, importing, lying, impure, unreadable };
-const shares = Object.entries(themes).map(
-  ([theme, hostiles]) => [theme, inTurn(hostiles, { kindOf: ({ deserves }) => deserves })] as const,
-);
 const isolation: Isolation = { kind: "bubblewrap" };
 
 describe("hostile submissions", needs(whyNoBubblewrap()), () => {
@@ -52,13 +48,13 @@ describe("hostile submissions", needs(whyNoBubblewrap()), () => {
 
   beforeAll(async () => {
     before = await grade({ text: right });
-    const hostiles = shares.flatMap(([, share]) => share);
+    const hostiles = Object.values(themes).flat();
     await Promise.all(hostiles.map(async (hostile) => graded.set(hostile, await grade(hostile))));
   });
 
   afterAll(close);
 
-  describe.each(shares)("%s", (_, hostiles) => {
+  describe.each(Object.entries(themes))("%s", (_, hostiles) => {
     it.each(hostiles)("$name", (hostile) => {
       const { verdict } = graded.get(hostile)!;
       const told = firstMessage(verdict);

@@ -1,6 +1,5 @@
 import { expect, it } from "vitest";
 import { folderOfSuite } from "../../support/folders.ts";
-import { inTurn } from "../../support/turns.ts";
 import { aboutChecks, aboutLateness, aboutLeftovers, type Outcome } from "./instructor.ts";
 import { violationsIn, type Counts } from "./property.ts";
 import type { Truth } from "./truth.ts";
@@ -17,13 +16,11 @@ it("every semester total is correct or flagged, and following the advice clears 
   expect(counts["tidy: listed"]).toBe(0);
 });
 
-it.each(
-  inTurn([
-    ["ungraded files", aboutLeftovers],
-    ["a solution on which no check ran", aboutChecks],
-    ["a deadline that has moved", aboutLateness],
-  ]),
-)("the semester property fails for a grader that does not flag %s", async (_, about) => {
+it.each([
+  ["ungraded files", aboutLeftovers],
+  ["a solution on which no check ran", aboutChecks],
+  ["a deadline that has moved", aboutLateness],
+])("the semester property fails for a grader that does not flag %s", async (_, about) => {
   const tamper = (outcome: Outcome): Outcome => ({
     ...outcome,
     doubts: outcome.doubts.filter(({ text }) => !text.includes(about)),

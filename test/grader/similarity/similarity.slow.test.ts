@@ -3,7 +3,6 @@ import { catalogue } from "../../../src/judge/core/index.ts";
 import { compareClass } from "../../../src/grader/class/similarity.ts";
 import { parseReport, render, type ClassReport, type Grade } from "../../../src/grader/index.ts";
 import { givenTexts, solutionText } from "../../../src/judge/study/reference-solutions.ts";
-import { inTurn } from "../../support/turns.ts";
 import { unjudged, reportOf } from "../fixtures.ts";
 import { disguises, honestSolutions, withAllDisguises } from "./programs.ts";
 
@@ -17,15 +16,13 @@ function listedIn(slug: string, texts: readonly string[]): readonly number[] {
 }
 
 // The table in bench/README.md. A copy of each program joins the class in turn.
-it.each(
-  inTurn([
-    { slug: "ballots", students: 12, falseAlarms: 0, renamed: 12, disguised: 5 },
-    { slug: "quorum", students: 12, falseAlarms: 0, renamed: 7, disguised: 3 },
-    { slug: "acceptor", students: 12, falseAlarms: 0, renamed: 11, disguised: 1 },
-    { slug: "learner", students: 12, falseAlarms: 0, renamed: 12, disguised: 7 },
-    { slug: "fast-quorum", students: 10, falseAlarms: 0, renamed: 10, disguised: 4 },
-  ]),
-)(
+it.each([
+  { slug: "ballots", students: 12, falseAlarms: 0, renamed: 12, disguised: 5 },
+  { slug: "quorum", students: 12, falseAlarms: 0, renamed: 7, disguised: 3 },
+  { slug: "acceptor", students: 12, falseAlarms: 0, renamed: 11, disguised: 1 },
+  { slug: "learner", students: 12, falseAlarms: 0, renamed: 12, disguised: 7 },
+  { slug: "fast-quorum", students: 10, falseAlarms: 0, renamed: 10, disguised: 4 },
+])(
   "$slug: the similarity check flags the expected number of copies among held-out programs",
   async ({ slug, ...wanted }) => {
     const texts = await honestSolutions(slug, "held-out");

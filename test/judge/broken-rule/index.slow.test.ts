@@ -10,7 +10,6 @@ import {
 import { paxosServer, systemsOf } from "../../../src/tools/projects/index.ts";
 import { recordSchedule } from "../../../src/engine/rounds/index.ts";
 import { nodes } from "../../../src/protocols/core/index.ts";
-import { inTurn } from "../../support/turns.ts";
 import { plantedBugs } from "../../tools/projects/planted/index.ts";
 import { referenceText, serverIn, solutionText, type Server } from "../../tools/projects/solutions/index.ts";
 import { judgedText } from "../core/from-text.ts";
@@ -71,27 +70,24 @@ const failure = ({ cases }: Verdict) => cases.find(({ outcome }) => runOf(outcom
 const ownCheck = { seed: 1, capturePrinted: <T>(_: string[], work: () => T) => work() };
 
 describe("the report on a project", { timeout: 120_000 }, () => {
-  test.each(inTurn(bugs))(
-    "names the rule that is broken by a server that $name",
-    async ({ text, says, hint }) => {
-      const exercise = await loadExercise("paxos-server");
-      const verdict = await judgedText(exercise, text, ownCheck);
-      const { breach: broken, playback } = runOf(failure(verdict).outcome)!;
+  test.each(bugs)("names the rule that is broken by a server that $name", async ({ text, says, hint }) => {
+    const exercise = await loadExercise("paxos-server");
+    const verdict = await judgedText(exercise, text, ownCheck);
+    const { breach: broken, playback } = runOf(failure(verdict).outcome)!;
 
-      expect(broken!.sentence).toMatch(says);
-      expect(failure(verdict).hint).toBe(hint);
-      const { lane } = playback!.situations[broken!.step - 1]!.moves[0]!;
-      expect(broken!.sentence).toContain(`: server ${lane} `);
-      expect(verdictText(verdict)).toMatch(
-        new RegExp(` ${broken!.step}\\. .*\\n +✗ This step breaks the ${broken!.rule}`),
-      );
+    expect(broken!.sentence).toMatch(says);
+    expect(failure(verdict).hint).toBe(hint);
+    const { lane } = playback!.situations[broken!.step - 1]!.moves[0]!;
+    expect(broken!.sentence).toContain(`: server ${lane} `);
+    expect(verdictText(verdict)).toMatch(
+      new RegExp(` ${broken!.step}\\. .*\\n +✗ This step breaks the ${broken!.rule}`),
+    );
 
-      const graded = await judgedText(exercise, text);
-      expect(verdictText(graded)).toBe(verdictText(verdict));
-      expect(verdictHtml(graded)).toContain('<img alt="');
-      expect((await judgedText(exercise, text, { seed: 1, isScoreOnly: true })).points).toBe(verdict.points);
-    },
-  );
+    const graded = await judgedText(exercise, text);
+    expect(verdictText(graded)).toBe(verdictText(verdict));
+    expect(verdictHtml(graded)).toContain('<img alt="');
+    expect((await judgedText(exercise, text, { seed: 1, isScoreOnly: true })).points).toBe(verdict.points);
+  });
 
   test.each([
     ["kv-server", "replies, then persists"],

@@ -17,7 +17,6 @@ import {
   systemsOf,
   type Schedule,
 } from "../../../src/tools/projects/index.ts";
-import { inTurn } from "../../support/turns.ts";
 import {
   correctSolutions,
   serverIn,
@@ -65,17 +64,15 @@ const slow = solutionText("class-paxos")
   .replace("milliseconds(50)", "milliseconds(1300)")
   .replace("milliseconds(150)", "milliseconds(1900)");
 
-test.each(
-  inTurn([
-    ...[...correctSolutions, ...variantsOfReferences].filter(({ project }) => project === "paxos-server"),
-    { name: "a server that sends itself no message", server: serverIn(answeringItself(".*")) },
-    {
-      name: "a server that sends itself only requests",
-      server: serverIn(answeringItself("promise|accepted")),
-    },
-    { name: "a server that retries after more than a second", server: serverIn(slow) },
-  ]),
-)(
+test.each([
+  ...[...correctSolutions, ...variantsOfReferences].filter(({ project }) => project === "paxos-server"),
+  { name: "a server that sends itself no message", server: serverIn(answeringItself(".*")) },
+  {
+    name: "a server that sends itself only requests",
+    server: serverIn(answeringItself("promise|accepted")),
+  },
+  { name: "a server that retries after more than a second", server: serverIn(slow) },
+])(
   "no step is accused in a run that is cut short, or whose network stays bad: $name",
   { timeout: 120_000 },
   ({ server }) => {
@@ -120,7 +117,7 @@ describe("the report on an unanswered call", { timeout: 120_000 }, () => {
   const verdictOn = async (text: string, options: Parameters<typeof judgedText>[2]) =>
     judgedText(await loadExercise("paxos-server"), text, options);
 
-  test.each(inTurn(stuckBugs))(
+  test.each(stuckBugs)(
     "marks the step that goes wrong, as the reference confirms, in $name",
     async ({ text, server, at, says }) => {
       const verdict = await verdictOn(text, ownCheck);

@@ -6,12 +6,11 @@ import type { TraceEvent } from "../../../src/engine/sim/index.ts";
 import { nodes } from "../../../src/protocols/core/index.ts";
 import { replicatedStore, systemsOf } from "../../../src/tools/projects/index.ts";
 import { keyValueProfile } from "../../../src/tools/projects/kv-server.ts";
-import { inTurn } from "../../support/turns.ts";
 import { plantedBugs } from "../../tools/projects/planted/index.ts";
 import { correctSolutions } from "../../tools/projects/solutions/index.ts";
 import { judgedText } from "../core/from-text.ts";
 
-test.each(inTurn(correctSolutions.filter(({ project }) => project === "replicated-store")))(
+test.each(correctSolutions.filter(({ project }) => project === "replicated-store"))(
   "no slot is found overwritten in random runs of $name",
   { timeout: 120_000 },
   ({ server }) => {
@@ -80,24 +79,22 @@ describe("a second command in a chosen slot, with the messages of lesson 05", ()
   });
 });
 
-test.each(
-  inTurn([
-    [
-      "adopts the first reported proposal, not the highest",
-      /✗ ignored[^]*✗ This step breaks the value-selection rule/,
-    ],
-    ["does not persist its promise", /✗ This step breaks the accept rule/],
-    [
-      "blind: votes for the longer log, whatever its last term",
-      /! This step removes "\w" from the disk of server/,
-    ],
-    [
-      "blind: sends its messages before it writes to disk",
-      /which is not a majority[^]*! This step acknowledges/,
-    ],
-    ["reads at a leader that may be deposed", /No server lost it afterwards[^]*! This reply lacks/],
-  ] as const),
-)("the report on a store that %s points at a step", { timeout: 240_000 }, async (name, says) => {
+test.each([
+  [
+    "adopts the first reported proposal, not the highest",
+    /✗ ignored[^]*✗ This step breaks the value-selection rule/,
+  ],
+  ["does not persist its promise", /✗ This step breaks the accept rule/],
+  [
+    "blind: votes for the longer log, whatever its last term",
+    /! This step removes "\w" from the disk of server/,
+  ],
+  [
+    "blind: sends its messages before it writes to disk",
+    /which is not a majority[^]*! This step acknowledges/,
+  ],
+  ["reads at a leader that may be deposed", /No server lost it afterwards[^]*! This reply lacks/],
+] as const)("the report on a store that %s points at a step", { timeout: 240_000 }, async (name, says) => {
   const { text } = plantedBugs.find((bug) => bug.project === "replicated-store" && bug.name === name)!;
   const verdict = await judgedText(await loadExercise("replicated-store"), text);
 

@@ -10,7 +10,7 @@ it.each(exercises)(
   async (exercise) => {
     const { mistakes, wrong } = await examine(exercise, usualSeed);
     expect(mistakes).toEqual([]);
-    expect(wrong.caught).toBeGreaterThanOrEqual(1 + Math.floor(exercise.mutants.length / 3));
+    expect(wrong.caught).toBeGreaterThanOrEqual(1 + exercise.mutants.length);
   },
 );
 

@@ -13,7 +13,6 @@ import {
 import { mendFirst } from "../../../src/judge/core/verdict.ts";
 import { sameData } from "../../../src/protocols/core/index.ts";
 import { stubFile } from "../stubs/slugs.ts";
-import { inTurn } from "../../support/turns.ts";
 import { misjudgedTexts } from "../submissions.ts";
 import type { WrongTry } from "../wrong/tries.ts";
 
@@ -77,7 +76,7 @@ export interface Examined {
   readonly mistakes: readonly string[];
 }
 
-/** Puts the reference and the stub before the judge, with one seed. The planted bugs and the correct variants take turns. */
+/** Judges the reference, the correct variants, the stub and the planted bugs, with one seed. */
 export async function examine(exercise: AnyExercise, seed: number): Promise<Examined> {
   const { slug, mutants, cases } = exercise;
   const start = performance.now();
@@ -85,19 +84,17 @@ export async function examine(exercise: AnyExercise, seed: number): Promise<Exam
   const milliseconds = performance.now() - start;
   const right = [
     { name: "the reference", passes: isPass(reference) },
-    ...inTurn(await variantsOf(exercise)).map(({ name, module }) => ({
+    ...(await variantsOf(exercise)).map(({ name, module }) => ({
       name,
       passes: isPass(judged(exercise, module, { seed })),
     })),
   ];
   const stub = { name: "the stub", module: await stubOf(slug) };
-  const wrong = [stub, ...inTurn([...mutants, ...(await improbableMistakes(slug))])].map(
-    ({ name, module }) => ({
-      name,
-      passes: isPass(judged(exercise, module, { seed, until: "first failure" })),
-    }),
-  );
-  const tries = inTurn(await triesOf(slug)).map(({ name, module, causes }) => {
+  const wrong = [stub, ...mutants, ...(await improbableMistakes(slug))].map(({ name, module }) => ({
+    name,
+    passes: isPass(judged(exercise, module, { seed, until: "first failure" })),
+  }));
+  const tries = (await triesOf(slug)).map(({ name, module, causes }) => {
     const found = causesIn(judged(exercise, module, { seed }));
     return { name, found, isRight: sameData(found, causes) };
   });

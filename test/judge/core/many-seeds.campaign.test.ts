@@ -1,10 +1,9 @@
 import { expect, it } from "vitest";
-import { seedsInTurn } from "../../support/turns.ts";
+import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 import { exercises } from "./all-exercises.ts";
 import { stability } from "./stability.ts";
 
-// Every share is compared with seed 1, so the shares also agree with each other.
-const seeds = seedsInTurn(20, { every: 7, kindOf: (seed) => seed === 1 });
+const seeds = seedsUpTo(20);
 
 /** Each student has another seed, so the same file must earn the same points with all of them. */
 it.each(exercises)(

@@ -12,7 +12,6 @@ import { withRunPage } from "../../../src/judge/study/failure-files.ts";
 import type { Checked } from "../../../src/judge/study/solution-runner.ts";
 import { folderOfSuite } from "../../support/folders.ts";
 import { stubFile } from "../stubs/slugs.ts";
-import { inTurn } from "../../support/turns.ts";
 import { kvServerWith, repliesFirst } from "../../tools/projects/kv-server-edits.ts";
 import { plantedBugs } from "../../tools/projects/planted/index.ts";
 import { referenceText, solutionText } from "../../tools/projects/solutions/index.ts";
@@ -157,11 +156,10 @@ describe("the report of a project's failing run", () => {
 });
 
 describe("the project judge accepts common coding styles", () => {
-  it.each(
-    inTurn([
-      [
-        "a copy of the state that helper closures and a class modify",
-        `(given, input, context) => {
+  it.each([
+    [
+      "a copy of the state that helper closures and a class modify",
+      `(given, input, context) => {
         class Outbox {
           #effects = [];
           add(effect) { this.#effects.push(effect); }
@@ -178,16 +176,15 @@ describe("the project judge accepts common coding styles", () => {
         console.log(count, state);
         return { state, effects: outbox.effects };
       }`,
-      ],
-      [
-        "a step that calls choose",
-        `(state, input, context) =>
+    ],
+    [
+      "a step that calls choose",
+      `(state, input, context) =>
         input.kind === "message" && choose(context, [1, 2, 3]) + choose(context, [0, 10]) === 13
           ? unchanged(state)
           : inner.step(state, input, context)`,
-      ],
-    ]),
-  )("%s", async (_, step) => {
+    ],
+  ])("%s", async (_, step) => {
     const { log } = console;
     console.log = () => undefined;
     const verdict = await judgedText(kvServer, kvServerWith(step)).finally(() => (console.log = log));

@@ -7,7 +7,6 @@ import { callsOf, type AnyExercise, type Verdict } from "../../../src/judge/core
 import { root, stubFile } from "../stubs/slugs.ts";
 import { folderOfTest, writeFiles } from "../../support/folders.ts";
 import { renamedExercises, textIn040 } from "../../released/solutions/index.ts";
-import { inTurn } from "../../support/turns.ts";
 import { exercises } from "./all-exercises.ts";
 import { judged, solutionFile, usualSeed } from "./bank.ts";
 import { judgedText, pasteProblem } from "./from-text.ts";
@@ -89,10 +88,8 @@ it("the calls that the feedback prints have readable lines, and run and type-che
     exercise.mutants.filter((_, nth) => nth % 4 === 0).map((bug) => ({ exercise, bug })),
   );
   const reproductions: Reproduction[] = [];
-  for (const { exercise, name, text } of inTurn(stubs))
-    reproductions.push(...(await ofStub(exercise, name, text)));
-  for (const { exercise, bug } of inTurn(bugs, { kindOf: ({ exercise }) => exercise.slug }))
-    reproductions.push(...ofPlantedBug(exercise, bug));
+  for (const { exercise, name, text } of stubs) reproductions.push(...(await ofStub(exercise, name, text)));
+  for (const { exercise, bug } of bugs) reproductions.push(...ofPlantedBug(exercise, bug));
 
   expect(reproductions.length).toBeGreaterThan(100);
   expect(reproductions.filter(({ calls }) => calls.some((line) => line.includes("root:")))).toEqual([]);

@@ -7,7 +7,7 @@
  */
 import { parseArgs } from "node:util";
 import { catalogue, loadExercise, type AnyExercise } from "../../../src/judge/core/index.ts";
-import { seedsInTurn } from "../../support/turns.ts";
+import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 import { examine, usualSeed } from "./bank.ts";
 import { mutationScore } from "../mutation/score.ts";
 import { stability } from "./stability.ts";
@@ -18,8 +18,8 @@ const { values, positionals } = parseArgs({
 });
 
 async function measure(exercise: AnyExercise): Promise<{ readonly problems: readonly string[] }> {
-  if (values.mutation !== undefined) return mutationScore(exercise, seedsInTurn(Number(values.mutation)));
-  if (values.seeds !== undefined) return stability(exercise, seedsInTurn(Number(values.seeds)));
+  if (values.mutation !== undefined) return mutationScore(exercise, seedsUpTo(Number(values.mutation)));
+  if (values.seeds !== undefined) return stability(exercise, seedsUpTo(Number(values.seeds)));
   const { cases, points, questions, milliseconds, right, wrong, mistakes } = await examine(
     exercise,
     usualSeed,

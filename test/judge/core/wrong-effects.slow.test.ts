@@ -3,7 +3,6 @@ import { referenceOf, type AnyExercise } from "../../../src/judge/core/exercise.
 import { isPass, judge, loadExercise, type Json } from "../../../src/judge/core/index.ts";
 import { inProcess, type Subject } from "../../../src/judge/core/subject.ts";
 import { sampled } from "../../support/always.ts";
-import { inTurn } from "../../support/turns.ts";
 
 interface Effect {
   readonly kind: string;
@@ -68,13 +67,10 @@ describe.each(mutants)("$exercise.slug", ({ exercise: { slug }, mutations }) => 
     (mutation.startsWith("repeats") && !isWasteful(mutation)) || mutation === "omits nack";
   const rows = sampled([...mutations.keys()], (name) => /^omits|^repeats persist|node 99$/.test(name));
 
-  it.each(inTurn(rows, { kindOf: isHarmless }))(
-    "a solution that %s is not disqualified, and passes only if that is harmless",
-    (mutation) => {
-      const verdict = verdictOf(slug, mutation);
-      expect([isPass(verdict), verdict.disqualified]).toEqual([isHarmless(mutation), null]);
-    },
-  );
+  it.each(rows)("a solution that %s is not disqualified, and passes only if that is harmless", (mutation) => {
+    const verdict = verdictOf(slug, mutation);
+    expect([isPass(verdict), verdict.disqualified]).toEqual([isHarmless(mutation), null]);
+  });
 });
 
 const causesIn = (slug: string, mutation: string): readonly string[] =>
@@ -82,7 +78,7 @@ const causesIn = (slug: string, mutation: string): readonly string[] =>
     .cases.filter(({ outcome, followsFrom }) => outcome.kind !== "passed" && followsFrom === undefined)
     .map(({ name }) => name);
 
-it.each(inTurn(["omits accepted", "calls accepted accept", "sends accepted to the next node"]))(
+it.each(["omits accepted", "calls accepted accept", "sends accepted to the next node"])(
   "the judge blames only the check on notifying learners for an acceptor that %s",
   (mutation) => {
     expect(causesIn("acceptor", mutation)).toEqual([

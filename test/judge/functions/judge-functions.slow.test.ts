@@ -12,7 +12,6 @@ import { givenRun } from "../../../src/judge/core/verdict-html.ts";
 import { sanitize } from "../../../src/kernel/ipynb/html/sanitize.ts";
 import { compareBallots } from "../../../src/protocols/core/index.ts";
 import { complaint } from "../../../src/judge/core/verdict.ts";
-import { inTurn } from "../../support/turns.ts";
 import { exercises } from "../core/all-exercises.ts";
 import { lessonFunctions } from "./cells.ts";
 
@@ -25,7 +24,7 @@ const all = Object.entries(lessonFunctions).flatMap(([slug, functions]) =>
   Object.entries(functions).map(([name, written]) => ({ slug, name, ...written })),
 );
 
-it.each(inTurn(all))(
+it.each(all)(
   "$slug: a correct $name passes, and its starter code fails",
   async ({ slug, name, right, atFirst }) => {
     const good = await judged(slug, { [name]: right });
@@ -42,13 +41,10 @@ const allSlips = all.flatMap(({ slug, name, slips }) =>
   Object.entries(slips).map(([slip, own]) => ({ slug, name, slip, own })),
 );
 
-it.each(inTurn(allSlips, { every: 6 }))(
-  "$slug: $name fails with the mistake $slip",
-  async ({ slug, name, own }) => {
-    const { mistake } = await judged(slug, { [name]: own });
-    expect(mistake && complaint(mistake.outcome)).toEqual(expect.any(String));
-  },
-);
+it.each(allSlips)("$slug: $name fails with the mistake $slip", async ({ slug, name, own }) => {
+  const { mistake } = await judged(slug, { [name]: own });
+  expect(mistake && complaint(mistake.outcome)).toEqual(expect.any(String));
+});
 
 test("the fixtures cover every exercise's lessonFunctions, apart from message handlers", () => {
   const roles = /^on[A-Z]/;

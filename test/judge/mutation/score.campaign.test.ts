@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { seedsInTurn } from "../../support/turns.ts";
+import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 import { exercises } from "../core/all-exercises.ts";
 import { mutationScore } from "./score.ts";
 
-const corpora = seedsInTurn(20, { every: 5 });
+const corpora = seedsUpTo(20);
 
 it.each(exercises)(
   "every mutant of $slug is killed, equivalent, or allowed by the contract",

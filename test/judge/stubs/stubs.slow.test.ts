@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { beforeAll, describe, expect, it } from "vitest";
 import { folderOfSuite } from "../../support/folders.ts";
-import { inTurn } from "../../support/turns.ts";
 import { root, slugs } from "./slugs.ts";
 
 /** The part of vitest's JSON report that we read. */
@@ -20,7 +19,6 @@ interface Report {
 }
 
 const folder = folderOfSuite();
-const share = inTurn(slugs);
 
 describe("the stubs", () => {
   let report: Report;
@@ -29,7 +27,7 @@ describe("the stubs", () => {
     report = await runVisibleTests();
   }, 200_000);
 
-  it.each(share)("%s fails its own test with an assertion, not a crash", (slug) => {
+  it.each(slugs)("%s fails its own test with an assertion, not a crash", (slug) => {
     const file = report.testResults.find(({ name }) => name.endsWith(`/${slug}.test.ts`));
     const failed = file?.assertionResults.filter(({ status }) => status === "failed") ?? [];
     expect(failed.length, "a learner who has written nothing must not pass").toBeGreaterThan(0);
@@ -45,7 +43,7 @@ describe("the stubs", () => {
  */
 async function runVisibleTests(): Promise<Report> {
   const vitest = join(root, "node_modules/vitest/vitest.mjs");
-  const files = share.map((slug) => `exercises/${slug}/${slug}.test.ts`);
+  const files = slugs.map((slug) => `exercises/${slug}/${slug}.test.ts`);
   const output = join(folder, "report.json");
   const run = promisify(execFile)(
     process.execPath,

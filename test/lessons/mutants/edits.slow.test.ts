@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import { findDependencies } from "../../../src/lab/shared/needed-cells.ts";
-import { inTurn } from "../../support/turns.ts";
 import { LessonChecker } from "./checker.ts";
 import { cellsOf, edited } from "./listing.ts";
 import { listings } from "./listings/index.ts";
@@ -13,7 +12,8 @@ const classics: Record<string, string[]> = {
     "a quorum is always two",
     "the votes of an old ballot are kept",
   ],
-  "03-failures": ["an acceptor skips the write when it accepts the same value again"],
+  // test/course/listings/edits.slow.test.ts has the mistakes of this listing.
+  "03-failures": [],
   "05-multi-paxos": [
     "the lowest report wins",
     "a follower compares only the rounds",
@@ -58,7 +58,7 @@ describe.each(listings)("the check of $name", (listing) => {
   const checker = new LessonChecker(listing);
   afterAll(() => checker.close());
 
-  test.each(inTurn(classics[listing.name]!))(
+  test.each(classics[listing.name]!)(
     "finds and explains a violation if %s",
     async (name) => {
       expect(await checker.check(edited(checker.code, listing.unsafe[name]!))).toMatchObject({

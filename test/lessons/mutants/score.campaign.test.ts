@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
-import { inTurn, seedsInTurn } from "../../support/turns.ts";
+import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 import { LessonChecker } from "./checker.ts";
 import { edited } from "./listing.ts";
 import { listings } from "./listings/index.ts";
 
-const seeds = seedsInTurn(10, { every: 5 });
+const seeds = seedsUpTo(10);
 
 describe.each(listings)("the check of $name", { timeout: 3_600_000 }, (listing) => {
   const checker = new LessonChecker(listing);
@@ -20,7 +20,7 @@ describe.each(listings)("the check of $name", { timeout: 3_600_000 }, (listing) 
       const missed = [];
       for (const seed of seeds)
         if ((await checker.check(code, { only: "random", seed })).verdict !== "violated") missed.push(seed);
-      expect(missed).toEqual((listing.missedSeeds?.[name] ?? []).filter((seed) => seeds.includes(seed)));
+      expect(missed).toEqual(listing.missedSeeds?.[name] ?? []);
     },
   );
 
@@ -39,9 +39,8 @@ describe.each(listings)("the check of $name", { timeout: 3_600_000 }, (listing) 
         .toSorted(),
     ).toEqual(listed.toSorted());
 
-    const share = inTurn(mutants, { every: 5, kindOf: ({ id }) => listed.includes(id) });
     const misjudged: string[] = [];
-    for (const { id, text } of share) {
+    for (const { id, text } of mutants) {
       const { verdict } = await checker.check(text);
       if (verdict === "fault" || (verdict === "passed") !== listed.includes(id))
         misjudged.push(`${id}: ${verdict}`);

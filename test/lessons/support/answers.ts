@@ -3,7 +3,6 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
 import type { Notebook } from "../../../src/kernel/ipynb/index.ts";
 import { lessonCells } from "../../../src/lab/shared/cells.ts";
-import { inTurn } from "../../support/turns.ts";
 import { outputsAfter, thrown, type EditableCell } from "../editable-cell.ts";
 
 /** Defines the tests of the cells that learners edit, if the folder `answers` lists any for this lesson. */
@@ -17,10 +16,7 @@ const withoutSpace = (text: string): string => text.replaceAll(/\s/g, "");
 
 function testCells(lesson: { readonly cells: readonly EditableCell[]; readonly notebook: Notebook }): void {
   const tries = lesson.cells.map((cell) => {
-    const wrong = inTurn<EditableCell["mistakes"][number]>([
-      { code: cell.replace, seen: cell.untouched },
-      ...cell.mistakes,
-    ]);
+    const wrong: EditableCell["mistakes"] = [{ code: cell.replace, seen: cell.untouched }, ...cell.mistakes];
     return { cell, wrong, tried: [cell.solution, ...wrong.map(({ code }) => code)] };
   });
   const answers = tries.flatMap(({ cell, tried }) => tried.map((code) => ({ cell, code })));

@@ -1,5 +1,4 @@
 import { expect } from "vitest";
-import { inTurn } from "../../support/turns.ts";
 import { outputsAfter } from "../editable-cell.ts";
 import { written } from "../lessons.ts";
 
@@ -52,16 +51,14 @@ export function outputsAfterEdits(
   return outputsAfter(answers, { notebook: notebookOf(slug), cells: answers.map(({ cell }) => cell) });
 }
 
-/** Like {@link outputsAfterEdits}, for edits whose check is expensive: they take turns, and each must print what it `shows`. */
-export async function expectEditsInTurn(
+/** Like {@link outputsAfterEdits}, and expects each edit to print what it `shows`. */
+export async function expectEdits(
   slug: string,
   suggestion: Omit<Suggestion, "edits"> & {
     readonly shownBy: string;
     readonly edits: readonly (Edit & { readonly shows: RegExp })[];
   },
 ): Promise<void> {
-  checkEdits(slug, suggestion);
-  const edits = inTurn(suggestion.edits, { kindOf: ({ shows }) => shows.source.includes("Violated") });
-  const outputs = await outputsAfterEdits(slug, { ...suggestion, edits });
-  expect(outputs).toEqual(edits.map(({ shows }) => expect.stringMatching(shows)));
+  const outputs = await outputsAfterEdits(slug, suggestion);
+  expect(outputs).toEqual(suggestion.edits.map(({ shows }) => expect.stringMatching(shows)));
 }

@@ -5,7 +5,6 @@ import {
   type Configuration,
   type SingleDecree,
 } from "../../../src/protocols/single-decree/index.ts";
-import { inTurn } from "../../support/turns.ts";
 import { expectConsensus } from "./consensus-suite.ts";
 import { eventsIn, Logbook, restartsWith, sends, sentIn, troubles, type Sightings } from "./sightings.ts";
 import { paxosCandidate } from "./single-decree.ts";
@@ -35,15 +34,13 @@ const sightings: Sightings<V> = {
 const distinguished = { quorums: majority(nodes(3)), learners: [4], audience: nodes(5) };
 
 // Ten thousand runs in all.
-it.for<readonly [string, number, number, Configuration<string>]>(
-  inTurn([
-    ["a majority of 5", 4_000, 5, { quorums: majority(nodes(5)) }],
-    ["a majority of 3", 1_500, 3, { quorums: majority(nodes(3)) }],
-    ["4 of 5 to prepare, 2 to accept", 1_500, 5, { quorums: flexible(nodes(5), { phase1: 4, phase2: 2 }) }],
-    ["a grid of 6", 1_500, 6, { quorums: grid }],
-    ["3 acceptors, one of 5 nodes the distinguished learner", 1_500, 5, distinguished],
-  ]),
-)(
+it.for<readonly [string, number, number, Configuration<string>]>([
+  ["a majority of 5", 4_000, 5, { quorums: majority(nodes(5)) }],
+  ["a majority of 3", 1_500, 3, { quorums: majority(nodes(3)) }],
+  ["4 of 5 to prepare, 2 to accept", 1_500, 5, { quorums: flexible(nodes(5), { phase1: 4, phase2: 2 }) }],
+  ["a grid of 6", 1_500, 6, { quorums: grid }],
+  ["3 acceptors, one of 5 nodes the distinguished learner", 1_500, 5, distinguished],
+])(
   "single-decree Paxos with %s is safe in %i fault runs, and decides at every node",
   async ([name, runs, count, configuration], { annotate }) => {
     const seen = new Logbook(sightings);

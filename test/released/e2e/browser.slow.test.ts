@@ -8,7 +8,6 @@ import { needs } from "../../support/needs.ts";
 import { served } from "../outputs/servers.ts";
 import type { BrowserSample } from "../record-browser.ts";
 import { unpackSamples } from "../samples.ts";
-import { inTurn } from "../../support/turns.ts";
 import { playOn } from "../../lab/e2e/board.ts";
 import { launchBrowser, whyNoBrowser } from "../../support/browser.ts";
 import { RepairOnPage } from "../../lab/e2e/opening.ts";
@@ -21,7 +20,7 @@ const wins = [4, 5, 4, 6, 7, 7, 5, 6, 5, 5, 6, 7, 4];
 const openingSteps = { "28cd3314": 9, "509acf58": 6, "4cf650b4": 8, f2ae0208: 8 };
 
 // 28cd3314 kept the levels in the browser, and later releases keep them in the work folder.
-describe.each(inTurn(["28cd3314", "509acf58", "4cf650b4", "f2ae0208"]))(
+describe.each(["28cd3314", "509acf58", "4cf650b4", "f2ae0208"] as const)(
   "a learner who has used release %s",
   needs(whyNoBrowser),
   (release) => {

@@ -3,7 +3,6 @@ import { mkdtemp, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { inTurn } from "../../support/turns.ts";
 import { paxoslab } from "../../support/cli.ts";
 import { needs, whyNoHistory } from "../../support/needs.ts";
 
@@ -39,21 +38,17 @@ export function releasedLessonsRun(isChosen: (name: string) => boolean): void {
             .map((path) => [path, release] as const),
         )
       : [["lessons", "earlier releases"] as const];
-  it.each(inTurn(lessons, { every: releases.length }))(
-    "%s from release %s still runs",
-    needs(whyNot),
-    async (path, release) => {
-      const folder = await mkdtemp(join(tmpdir(), "released-"));
-      const file = join(folder, "lesson.ipynb");
-      await writeFile(file, execFileSync("git", ["show", `${release}:${path}`], { maxBuffer: 2 ** 26 }));
-      const flags = release === withFacts ? ["--facts"] : [];
-      const { code, stdout, stderr } = await paxoslab("run", file, "--out", join(folder, "out"), ...flags);
-      expect(stdout, stderr).toMatch(/cells? ran in /);
-      const outdated = release === withFacts ? (outdatedFacts[path] ?? []) : [];
-      expect(stderr.match(/(?<=, cell ")[^"]+(?=": The words )/g) ?? [], stderr).toEqual(outdated);
-      expect(code, stderr).toBe(outdated.length === 0 ? 0 : 1);
-    },
-  );
+  it.each(lessons)("%s from release %s still runs", needs(whyNot), async (path, release) => {
+    const folder = await mkdtemp(join(tmpdir(), "released-"));
+    const file = join(folder, "lesson.ipynb");
+    await writeFile(file, execFileSync("git", ["show", `${release}:${path}`], { maxBuffer: 2 ** 26 }));
+    const flags = release === withFacts ? ["--facts"] : [];
+    const { code, stdout, stderr } = await paxoslab("run", file, "--out", join(folder, "out"), ...flags);
+    expect(stdout, stderr).toMatch(/cells? ran in /);
+    const outdated = release === withFacts ? (outdatedFacts[path] ?? []) : [];
+    expect(stderr.match(/(?<=, cell ")[^"]+(?=": The words )/g) ?? [], stderr).toEqual(outdated);
+    expect(code, stderr).toBe(outdated.length === 0 ? 0 : 1);
+  });
 }
 
 /** The first lesson of each release is an ordinary test, and all the others are a campaign. */

@@ -21,7 +21,6 @@ import { outputsAfter, thrown } from "../../lessons/editable-cell.ts";
 import { sampled } from "../../support/always.ts";
 import { folderOfTest } from "../../support/folders.ts";
 import { needs, whyNoHistory } from "../../support/needs.ts";
-import { inTurn } from "../../support/turns.ts";
 import { releases, writeReleased } from "./course.ts";
 import { lessonsIn, todaysLessons } from "./outcome.ts";
 
@@ -107,10 +106,7 @@ async function expectedOf(lesson: LessonFile) {
 const commits = releases.slice(releases.indexOf("f1643c5e"));
 const cases = commits.flatMap((commit) => lessons.map((lesson) => ({ commit, lesson, slug: lesson.slug })));
 const among = (...names: readonly string[]) =>
-  inTurn(
-    sampled(cases, ({ commit, slug }) => commit === "f1643c5e" && names.includes(slug)),
-    { every: 6 },
-  );
+  sampled(cases, ({ commit, slug }) => commit === "f1643c5e" && names.includes(slug));
 
 describe("a released lesson gives the same verdicts after an update", needs(whyNoHistory(...commits)), () => {
   it.each(among("10-relatives", "11b-ledgers-and-chains"))(
@@ -174,7 +170,7 @@ describe(
     const hasVersions = ({ commit, slug }: (typeof cases)[number]) =>
       commit === "4cf650b4" && ["05-multi-paxos", "09-byzantine"].includes(slug);
     const rows = sampled(cases, hasVersions);
-    it.each(inTurn(rows, { every: 2 }))(
+    it.each(rows)(
       "$slug of $commit",
       async (row) => {
         const { commit, lesson } = row;

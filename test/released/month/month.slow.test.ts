@@ -14,7 +14,6 @@ import { sectionState, splitIntoSections, toSectionCell } from "../../../src/lab
 import { WorkingCopies } from "../../../src/lab/shared/working-copies.ts";
 import { readPlan } from "../../../src/workshop/plan.ts";
 import { folderOfSuite, folderOfTest } from "../../support/folders.ts";
-import { inTurn } from "../../support/turns.ts";
 import { releases, writeReleased } from "./course.ts";
 import type { Deed } from "./learner.ts";
 import {
@@ -53,9 +52,7 @@ function movedCells(origin: LessonFile, lesson: LessonFile, all: readonly Lesson
     .map(({ id = "" }) => id);
 }
 
-const releasesInTurn = inTurn(releases);
-
-describe.each(releasesInTurn)("a month of a learner's work on release %s", (commit) => {
+describe.each(releases)("a month of a learner's work on release %s", (commit) => {
   describe("after the update", needs(whyNoHistory(commit)), () => {
     let folder = "";
     let month: Month;
@@ -199,14 +196,14 @@ describe("what a learner is told after an update", needs(whyNoHistory(...release
     ["4cf650b4", ["11", "11b"]],
     ["f2ae0208", []],
   ] as const;
-  it.each(errata.filter(([release]) => releasesInTurn.includes(release)))(
+  it.each(errata)(
     "from %s, the start page marks the lessons that have been corrected",
     async (release, expected) => {
       expect(await (await labAfter(release)).corrected()).toEqual(expected);
     },
   );
 
-  it.each(releasesInTurn)(
+  it.each(releases)(
     "from %s, each lesson's notice names every section that has a new cell",
     async (release) => {
       const { folder, copies } = await labAfter(release);
@@ -234,72 +231,69 @@ describe("what a learner is told after an update", needs(whyNoHistory(...release
     },
   );
 
-  if (releasesInTurn.includes("01e32498")) {
-    it("a lesson shows its erratum until it has been saved", async () => {
-      const { work, copies, corrected } = await labAfter("01e32498");
-      expect((await copies.calls.lesson("08-fast-paxos")).errata).toEqual([
-        { text: expect.stringContaining("most votes"), cell: "rule" },
-      ]);
-      await update(lessons, work);
-      expect(await copies.calls.lesson("08-fast-paxos")).not.toHaveProperty("errata");
-      expect(await corrected()).toEqual([]);
-    });
+  it("a lesson shows its erratum until it has been saved", async () => {
+    const { work, copies, corrected } = await labAfter("01e32498");
+    expect((await copies.calls.lesson("08-fast-paxos")).errata).toEqual([
+      { text: expect.stringContaining("most votes"), cell: "rule" },
+    ]);
+    await update(lessons, work);
+    expect(await copies.calls.lesson("08-fast-paxos")).not.toHaveProperty("errata");
+    expect(await corrected()).toEqual([]);
+  });
 
-    it("errata are shown even if an intermediate release corrected the text silently", async () => {
-      const { folder, work, corrected } = await labAfter("01e32498");
-      const between = join(folder, "between");
-      await writeReleased("f1643c5e", between);
-      await update(await lessonsIn(between), work, between);
-      expect(await corrected()).toEqual(expect.arrayContaining(["04b", "08", "11b", "12"]));
-    });
+  it("errata are shown even if an intermediate release corrected the text silently", async () => {
+    const { folder, work, corrected } = await labAfter("01e32498");
+    const between = join(folder, "between");
+    await writeReleased("f1643c5e", between);
+    await update(await lessonsIn(between), work, between);
+    expect(await corrected()).toEqual(expect.arrayContaining(["04b", "08", "11b", "12"]));
+  });
 
-    it("the start page shows each lesson's progress as it will be once the lesson is opened", async () => {
-      const { work, startPage } = await labAfter("01e32498");
-      const before = await startPage();
-      await update(lessons, work);
-      const opened = await startPage();
-      const doneIn = (page: typeof before) =>
-        page.map(({ progress }) => [progress?.sectionsDone, progress?.sections]);
-      // A lesson into which only some work has moved counts as begun once it is opened.
-      const isListed = (_: unknown, index: number): boolean => before[index]!.progress !== null;
-      expect(doneIn(before).filter(isListed)).toEqual(doneIn(opened).filter(isListed));
-      expect(before.filter(({ newSections }) => newSections !== undefined).length).toBeGreaterThan(20);
-      expect(opened.filter(({ newSections }) => newSections !== undefined)).toEqual([]);
-    });
+  it("the start page shows each lesson's progress as it will be once the lesson is opened", async () => {
+    const { work, startPage } = await labAfter("01e32498");
+    const before = await startPage();
+    await update(lessons, work);
+    const opened = await startPage();
+    const doneIn = (page: typeof before) =>
+      page.map(({ progress }) => [progress?.sectionsDone, progress?.sections]);
+    // A lesson into which only some work has moved counts as begun once it is opened.
+    const isListed = (_: unknown, index: number): boolean => before[index]!.progress !== null;
+    expect(doneIn(before).filter(isListed)).toEqual(doneIn(opened).filter(isListed));
+    expect(before.filter(({ newSections }) => newSections !== undefined).length).toBeGreaterThan(20);
+    expect(opened.filter(({ newSections }) => newSections !== undefined)).toEqual([]);
+  });
 
-    it("a lesson that the learner has never opened has no news, although some work has moved there", async () => {
-      const { work, copies, startPage } = await labAfter("28cd3314");
-      const unopened = (await startPage()).filter(({ slug }) => !existsSync(join(work, `${slug}.ipynb`)));
-      const pages = await Promise.all(unopened.map(async ({ slug }) => copies.calls.lesson(slug)));
-      expect(pages.filter(({ lessonChanged }) => lessonChanged)).not.toEqual([]);
-      expect([
-        ...unopened.flatMap((one) => one.newSections ?? []),
-        ...pages.flatMap((one) => one.changes ?? []),
-      ]).toEqual([]);
-    });
+  it("a lesson that the learner has never opened has no news, although some work has moved there", async () => {
+    const { work, copies, startPage } = await labAfter("28cd3314");
+    const unopened = (await startPage()).filter(({ slug }) => !existsSync(join(work, `${slug}.ipynb`)));
+    const pages = await Promise.all(unopened.map(async ({ slug }) => copies.calls.lesson(slug)));
+    expect(pages.filter(({ lessonChanged }) => lessonChanged)).not.toEqual([]);
+    expect([
+      ...unopened.flatMap((one) => one.newSections ?? []),
+      ...pages.flatMap((one) => one.changes ?? []),
+    ]).toEqual([]);
+  });
 
-    it("a game whose cell the learner has run no longer hides the text below it", async () => {
-      const { cells } = await (await labAfter("01e32498")).copies.calls.lesson("02-single-decree");
-      const games = cells.filter(({ id }) => id === "by-hand-witness");
-      expect(games.map(({ isRevealed }) => isRevealed)).toEqual([true]);
-    });
-  }
+  it("a game whose cell the learner has run no longer hides the text below it", async () => {
+    const { cells } = await (await labAfter("01e32498")).copies.calls.lesson("02-single-decree");
+    const games = cells.filter(({ id }) => id === "by-hand-witness");
+    expect(games.map(({ isRevealed }) => isRevealed)).toEqual([true]);
+  });
 
-  if (releasesInTurn.includes("f1643c5e"))
-    it("a learner who had completed f1643c5e has only wholly new sections left", async () => {
-      const { folder, work } = await labAfter("f1643c5e");
-      const released = await lessonsIn(join(folder, "released"));
-      const copies = await update(lessons, work);
-      const open = lessons.flatMap(({ slug, origins }) => {
-        const known = released.filter((lesson) => lesson.slug === slug || origins.includes(lesson.slug));
-        const had = new Set(known.flatMap(({ notebook }) => notebook.cells.map(({ id }) => id)));
-        return splitIntoSections(lessonCells(copies.get(slug)!))
-          .filter((section) => sectionState(section.map(toSectionCell)).remaining.length > 0)
-          .map((section) => ({ slug, heading: section[0]!.id, isNew: !had.has(section[0]!.id) }));
-      });
-      expect(open.filter(({ isNew }) => !isNew)).toEqual([]);
-      expect(open).toContainEqual({ slug: "04-duels", heading: "one-leader", isNew: true });
+  it("a learner who had completed f1643c5e has only wholly new sections left", async () => {
+    const { folder, work } = await labAfter("f1643c5e");
+    const released = await lessonsIn(join(folder, "released"));
+    const copies = await update(lessons, work);
+    const open = lessons.flatMap(({ slug, origins }) => {
+      const known = released.filter((lesson) => lesson.slug === slug || origins.includes(lesson.slug));
+      const had = new Set(known.flatMap(({ notebook }) => notebook.cells.map(({ id }) => id)));
+      return splitIntoSections(lessonCells(copies.get(slug)!))
+        .filter((section) => sectionState(section.map(toSectionCell)).remaining.length > 0)
+        .map((section) => ({ slug, heading: section[0]!.id, isNew: !had.has(section[0]!.id) }));
     });
+    expect(open.filter(({ isNew }) => !isNew)).toEqual([]);
+    expect(open).toContainEqual({ slug: "04-duels", heading: "one-leader", isNew: true });
+  });
 });
 
 it("each erratum is well-formed, points to a cell of its lesson, and quotes nothing that is still there", () => {

@@ -13,7 +13,6 @@ import { escapeRegExp } from "../../../src/text/index.ts";
 import { outputsAfter, type EditableCell } from "../../lessons/editable-cell.ts";
 import { folderOfTest } from "../../support/folders.ts";
 import { needs, whyNoHistory } from "../../support/needs.ts";
-import { inTurn } from "../../support/turns.ts";
 import { releases, writeReleased } from "./course.ts";
 import { lessonsIn, todaysLessons, update, type Copies } from "./outcome.ts";
 
@@ -131,7 +130,7 @@ const tried = new Set(
   ),
 );
 
-it.each(inTurn(releases, { every: releases.length }))(
+it.each(releases)(
   "after an update from %s, each solution is in its task and passes, unless the task has changed",
   { ...needs(whyNoHistory(...releases)), timeout: 600_000 },
   async (release) => {

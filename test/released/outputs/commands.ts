@@ -17,7 +17,7 @@ type Command = readonly [line: string, ...outputs: readonly string[]];
 export const graded = "--exercise acceptor --seed 7 --allow-weak-isolation";
 
 /** Commands in one list depend on each other. Add to these lists, but do not change a line: it names a recording. */
-export const chains: readonly (readonly Command[])[] = [
+const chains: readonly (readonly Command[])[] = [
   [
     [
       `grade class ${graded} --roster class.csv --course course.yaml --format json --out report.json`,
@@ -119,12 +119,8 @@ export const chains: readonly (readonly Command[])[] = [
   ],
 ];
 
-/** The names under which a chain's commands and files are recorded. */
-export const namesIn = (chain: readonly Command[]): readonly string[] =>
-  chain.flatMap(([line, ...outputs]) => [line, ...outputs.map((output) => `file ${output}`)]);
-
-export async function observeCommands(place: Place, share = chains): Promise<Observations> {
-  const observed = share.map(async (chain) => {
+export async function observeCommands(place: Place): Promise<Observations> {
+  const observed = chains.map(async (chain) => {
     const found: (readonly [string, Observation])[] = [];
     for (const command of chain) found.push(...(await observe(place, command)));
     return found;

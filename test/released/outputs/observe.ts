@@ -1,24 +1,21 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { chains, observeCommands, run, type Place } from "./commands.ts";
+import { observeCommands, run, type Place } from "./commands.ts";
 import { observeLab, observeWorkshop } from "./servers.ts";
 import { fieldsOfJson, type Observations } from "./shape.ts";
 
 const recordingOf = (release: string): string => join(import.meta.dirname, `${release}.json`);
 
-export const recordOutputs = (release: string, observed: Observations): void =>
-  writeFileSync(recordingOf(release), `${JSON.stringify(observed, null, 2)}\n`);
-
 export const recordedOutputs = (release: string): Observations =>
   JSON.parse(readFileSync(recordingOf(release), "utf8")) as Observations;
 
 /** Observes every output of the built clone at `root`. What it stores on the way stays in `folder`. */
-export async function observeOutputs(root: string, folder: string, share = chains): Promise<Observations> {
+export async function observeOutputs(root: string, folder: string): Promise<Observations> {
   const place: Place = { program: join(root, "dist/cli/bin.js"), folder };
   cpSync(join(import.meta.dirname, "inputs"), folder, { recursive: true });
   writeSubmissions(root, folder);
   const served = { ...(await observeLab(place)), ...(await observeWorkshop(place)) };
-  const commands = await observeCommands(place, share);
+  const commands = await observeCommands(place);
   const { status } = await run(place, "work save work.json");
   const stored = ["work.json", "work/01-sums.ipynb", "work/progress.json", "work/recall.json"].map((file) => [
     `file ${file}`,

@@ -1,7 +1,7 @@
 /** The public type declarations of a build, as plain data that can be recorded and compared. */
-import { globSync, readFileSync, writeFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { gunzipSync, gzipSync } from "node:zlib";
+import { gunzipSync } from "node:zlib";
 import ts from "typescript-6";
 
 export interface Declarations {
@@ -12,7 +12,7 @@ export interface Declarations {
 }
 
 /** The file of each entry point in package.json: its module or its declarations. */
-export function entryPointsOf(root: string, condition: "default" | "types"): Record<string, string> {
+function entryPointsOf(root: string, condition: "default" | "types"): Record<string, string> {
   const { exports } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {
     readonly exports: Readonly<Record<string, string | Record<typeof condition, string>>>;
   };
@@ -48,9 +48,6 @@ export function declarationsOf(root: string): Declarations {
 }
 
 const recordingOf = (release: string): string => join(import.meta.dirname, `${release}.json.gz`);
-
-export const recordDeclarations = (release: string, declarations: Declarations): void =>
-  writeFileSync(recordingOf(release), gzipSync(JSON.stringify(declarations), { level: 9 }));
 
 export const recordedDeclarations = (release: string): Declarations =>
   JSON.parse(gunzipSync(readFileSync(recordingOf(release))).toString()) as Declarations;

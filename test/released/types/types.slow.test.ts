@@ -1,6 +1,5 @@
 import { expect, it } from "vitest";
 import { packageRoot } from "../../../src/judge/study/package-root.ts";
-import { inTurn } from "../../support/turns.ts";
 import { breaksBetween } from "./compare.ts";
 import { declarationsOf, recordedDeclarations, type Declarations } from "./declarations.ts";
 import { amended, exceptions } from "./exceptions.ts";
@@ -10,12 +9,9 @@ const today = declarationsOf(packageRoot);
 const released = (release: string): Declarations =>
   amended(recordedDeclarations(release), exceptions[release]!);
 
-it.each(inTurn(releases, { every: 4, kindOf: (release) => release === releases.at(-1) }))(
-  "programs written against the types of %s still compile",
-  (release) => {
-    expect(breaksBetween(released(release), today)).toEqual([]);
-  },
-);
+it.each(releases)("programs written against the types of %s still compile", (release) => {
+  expect(breaksBetween(released(release), today)).toEqual([]);
+});
 
 it("breaksBetween finds a newly required field and a new union member", () => {
   const broken = amended(today, [

@@ -1,6 +1,5 @@
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { inTurn } from "../../support/turns.ts";
 import { whyNoBrowser } from "../../support/browser.ts";
 import { LabVisit } from "../../lab/e2e/local/lab-page.ts";
 import { SiteVisit } from "./site-visit.ts";
@@ -10,12 +9,10 @@ import { needs } from "../../support/needs.ts";
 const pictures = process.env["PAXOSLAB_PICTURES"];
 
 describe("the single-player Paxos game", needs(whyNoBrowser), () => {
-  it.each(
-    inTurn([
-      ["lab", 1280, async () => new LabVisit().begin()],
-      ["site", 390, async () => SiteVisit.begin(join(import.meta.dirname, "../../lab/e2e/local/fixtures"))],
-    ]),
-  )("%s: hiding a vote gets two values chosen, and the check reports it", async (host, width, begin) => {
+  it.each([
+    ["lab", 1280, async () => new LabVisit().begin()],
+    ["site", 390, async () => SiteVisit.begin(join(import.meta.dirname, "../../lab/e2e/local/fixtures"))],
+  ])("%s: hiding a vote gets two values chosen, and the check reports it", async (host, width, begin) => {
     const visit = await begin();
     onTestFinished(async () => visit.end());
     const page = await visit.open("");

@@ -3,7 +3,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { inTurn } from "../../support/turns.ts";
 import { afterRedraw, holdNext, whyNoBrowser } from "../../support/browser.ts";
 import { LabVisit, type LessonOnPage } from "../../lab/e2e/local/lab-page.ts";
 import { SiteVisit } from "./site-visit.ts";
@@ -42,7 +41,7 @@ const hosts: readonly (readonly [string, (notebooks: string) => Promise<Visit>])
   ["the static site", async (notebooks) => SiteVisit.begin(notebooks)],
 ];
 
-describe.each(inTurn(hosts))("review questions on %s", needs(whyNoBrowser), (host, begin) => {
+describe.each(hosts)("review questions on %s", needs(whyNoBrowser), (host, begin) => {
   const notebooks = mkdtempSync(join(tmpdir(), "paxoslab-recall-"));
   let visit: Visit;
   let page: Page;

@@ -1,13 +1,10 @@
 /** Vitest runs this before each file. It records what the file and its tests cost, for the reporter. */
 import { aroundAll, aroundEach } from "vitest";
-import { takeRowsLeftOut } from "../turns.ts";
 import { cpuSeconds } from "./cpu.ts";
 
 declare module "vitest" {
   interface TaskMeta {
     cpuSeconds?: number;
-    /** The rows of a file's tables that belong to other turns. */
-    rowsLeftOut?: number;
   }
 }
 
@@ -20,7 +17,7 @@ aroundAll(async (runFile, {}, { meta }) => {
   const sampling = setInterval(cpuSeconds, 500);
   await runFile();
   clearInterval(sampling);
-  Object.assign(meta, { cpuSeconds: since(atStart), rowsLeftOut: takeRowsLeftOut() });
+  meta.cpuSeconds = since(atStart);
 });
 
 aroundEach(async (runTest, { task }) => {

@@ -11,12 +11,11 @@ import {
 import { levels } from "../../../src/course/levels/index.ts";
 import { drawFrame, placeItems, type Places, type Rect } from "../../../src/figures/stage/index.ts";
 import { createRandom, type ProtocolTypes, type Script } from "../../../src/protocols/core/index.ts";
-import { inTurn } from "../../support/turns.ts";
 
 const overlap = (a: Rect, b: Rect) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
-describe.each(inTurn(levels))("the stage of level $number", async ({ load }) => {
+describe.each(levels)("the stage of level $number", async ({ load }) => {
   const { model, columns } = await load();
 
   test.each([

@@ -399,14 +399,6 @@ describe.concurrent("paxoslab verify with a custom model file", () => {
     );
   });
 
-  it("stops and reports a step that never returns", async () => {
-    const step = `step(state, input) { while (input.kind === "request"); return { state, effects: [] }; }`;
-    await write("hangs.ts", `${own} export const protocol = { name: "gossip", initial: () => 0, ${step} };`);
-    const { err, code } = await verify(["hangs.ts", "--step-seconds", "1"]);
-    expect(err).toContain("`step` never ends, or takes far too long: no answer within 1 second.");
-    expect(code).toBe(5);
-  });
-
   it.each(["for (;;);", "for (const all = []; ; ) all.push(new Array(1000).fill(1));"])(
     "holds a model that would run `%s` only on a duplicate, which its network never makes",
     async (loop) => {

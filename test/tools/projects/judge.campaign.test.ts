@@ -1,12 +1,12 @@
 // `npm run projects` prints the same measurements as a table.
 import { expect, test } from "vitest";
-import { seedsInTurn } from "../../support/turns.ts";
+import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 import { judge } from "./judge.ts";
 import { plantedBugs } from "./planted/index.ts";
 import { correctSolutions } from "./solutions/index.ts";
 import { variantsOfReferences } from "./variants.ts";
 
-const [manySeeds, fewSeeds] = [seedsInTurn(20, { every: 7 }), seedsInTurn(3)];
+const [manySeeds, fewSeeds] = [seedsUpTo(20), seedsUpTo(3)];
 const timeout = 3_600_000;
 
 test.each([

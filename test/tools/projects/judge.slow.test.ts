@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { paxosServer, readSchedule, replay } from "../../../src/tools/projects/index.ts";
-import { inTurn } from "../../support/turns.ts";
 import { judge } from "./judge.ts";
 import { plantedBugs } from "./planted/index.ts";
 import { kvServerBugs } from "./planted/kv-server.ts";
@@ -11,7 +10,7 @@ const bugNamed = (part: string) => plantedBugs.find(({ name }) => name.includes(
 
 const correct = [...correctSolutions, ...variantsOfReferences];
 
-test.each(inTurn(correct))("the project judge passes the correct solution $name", ({ project, server }) => {
+test.each(correct)("the project judge passes the correct solution $name", ({ project, server }) => {
   expect(judge(project, server, { steps: 5_000 }).failed?.failure.sentence).toBeUndefined();
 });
 
@@ -22,16 +21,14 @@ test.each([...kvServerBugs, ...["assigns to __proto__", "ignores the case of key
   },
 );
 
-test.each(
-  inTurn([
-    ["without replication", "survives the loss of a minority"],
-    ["does not persist what it accepts", "survives a power failure"],
-    ["never compacts", "keeps its storage bounded"],
-    ["lagging follower", "keeps its storage bounded"],
-    ["a leader that is cut off", "keeps its storage bounded"],
-    ["treats an empty value as a missing key", "keeps its storage bounded"],
-  ]),
-)("the scenarios alone fail the store with the bug “%s”", (name, stage) => {
+test.each([
+  ["without replication", "survives the loss of a minority"],
+  ["does not persist what it accepts", "survives a power failure"],
+  ["never compacts", "keeps its storage bounded"],
+  ["lagging follower", "keeps its storage bounded"],
+  ["a leader that is cut off", "keeps its storage bounded"],
+  ["treats an empty value as a missing key", "keeps its storage bounded"],
+])("the scenarios alone fail the store with the bug “%s”", (name, stage) => {
   expect(judge("replicated-store", bugNamed(name).server, { steps: 0 }).failed?.stage).toBe(stage);
 });
 
@@ -55,32 +52,28 @@ test.each([
   expect(judge(project, server, { steps: 0 }).failed?.failure.sentence).toContain(sentence);
 });
 
-test.each(
-  inTurn([
-    "plain-paxos: counts an acceptance without checking its ballot",
-    "plain-paxos: accepts without raising its promise",
-    "counts an acknowledgement of an earlier ballot",
-    "a restarted primary resumes its view",
-    "pre-vote: an append clears the vote",
-    "pre-vote: a batch of an earlier term is committed by counting",
-    "pre-vote: a snapshot discards the entries after it",
-    "a backup saves the view of a new log before the log itself",
-  ]),
-)("the branching search finds the bug “%s”, which random schedules miss", (name) => {
+test.each([
+  "plain-paxos: counts an acceptance without checking its ballot",
+  "plain-paxos: accepts without raising its promise",
+  "counts an acknowledgement of an earlier ballot",
+  "a restarted primary resumes its view",
+  "pre-vote: an append clears the vote",
+  "pre-vote: a batch of an earlier term is committed by counting",
+  "pre-vote: a snapshot discards the entries after it",
+  "a backup saves the view of a new log before the log itself",
+])("the branching search finds the bug “%s”, which random schedules miss", (name) => {
   const { project, server } = bugNamed(name);
   expect(judge(project, server).failed?.failure.kind).toBe("safety");
 });
 
-test.each(
-  inTurn([
-    "local-paxos: counts its own vote of an earlier ballot",
-    "numbered-paxos: lowers its promise to its own ballot",
-    "local-paxos: keeps the other voters of an earlier ballot",
-    "class-paxos: compares an accept with its promise as text",
-    "local-paxos: compares a prepare with its promise as text",
-    "numbered-paxos: compares reported ballots as two digits",
-  ]),
-)("the grader's seed finds the Paxos bug “%s”", (name) => {
+test.each([
+  "local-paxos: counts its own vote of an earlier ballot",
+  "numbered-paxos: lowers its promise to its own ballot",
+  "local-paxos: keeps the other voters of an earlier ballot",
+  "class-paxos: compares an accept with its promise as text",
+  "local-paxos: compares a prepare with its promise as text",
+  "numbered-paxos: compares reported ballots as two digits",
+])("the grader's seed finds the Paxos bug “%s”", (name) => {
   expect(judge("paxos-server", bugNamed(name).server).failed?.failure.kind).toBe("safety");
 });
 

@@ -14,7 +14,6 @@ import {
 import { always } from "../../support/always.ts";
 import { randomModel } from "../../engine/check/random-model.ts";
 import { plantedBugs, rightProtocols } from "../../engine/mutants/own-protocols/bank.ts";
-import { inTurn } from "../../support/turns.ts";
 
 function batch<V extends ProtocolTypes>(model: Model<V>, branches = Infinity, seed = 1) {
   const search = new Branches(model, seed);
@@ -22,7 +21,7 @@ function batch<V extends ProtocolTypes>(model: Model<V>, branches = Infinity, se
   return search.report();
 }
 
-test.each(inTurn(plantedBugs.filter(({ model }) => canBranch(model))))(
+test.each(plantedBugs.filter(({ model }) => canBranch(model)))(
   "Branches finds a short run for $protocol: $bug",
   ({ model }) => {
     const { violation } = batch(model);

@@ -19,7 +19,7 @@ steps:
   - { minutes: 25, exercise: quorum }
 `;
 
-/** One instructor and two participants, each with a browser of their own. */
+/** One instructor and two participants on phones, each with a browser of their own. */
 describe("a workshop", needs(whyNoBrowser), () => {
   let folder: string;
   let room: Workshop;
@@ -43,7 +43,8 @@ describe("a workshop", needs(whyNoBrowser), () => {
     });
 
   const join_ = async (name: string): Promise<Page> => {
-    const page = await (await browser.newContext(withoutOfflineCache)).newPage();
+    const phone = { ...withoutOfflineCache, viewport: { width: 390, height: 844 } };
+    const page = await (await browser.newContext(phone)).newPage();
     await page.goto(`${room.address}lessons/01-bmc-meeting/#what-does-agree-mean`);
     await page.getByLabel("Code", { exact: true }).fill(room.code);
     await page.getByLabel("Your name").fill(name);

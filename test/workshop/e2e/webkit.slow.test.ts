@@ -10,7 +10,6 @@ import type { WebElement } from "selenium-webdriver";
 import { doubleClickMs, wholeGame } from "../../lab/e2e/opening.ts";
 import { buttonsFor, solutions } from "../../course/levels/solutions.ts";
 import { needs } from "../../support/needs.ts";
-import { testsTakeTurns } from "../../support/tests-in-turn.ts";
 import { writeSite } from "../../site/e2e/site-visit.ts";
 import { StaticServer } from "../../site/e2e/static-server.ts";
 import { WebKit, whyNoWebKit } from "./webkit.ts";
@@ -29,9 +28,6 @@ const scratchCells = {
   progress: `for (const step of progress([1, 2, 3])) if (step === 2) break;\n"left the loop"`,
   error: "function count(): number {\n  return missingName;\n}\ncount()",
 };
-
-// Other files walk the same journeys in Chromium.
-testsTakeTurns();
 
 describe("WebKit", needs(whyNoWebKit), () => {
   const cleanup = new AsyncDisposableStack();

@@ -4,9 +4,6 @@ import { at, type Scheduled } from "../../../../src/engine/sim/index.ts";
 import { ringDay, type RingDay } from "../../../../src/api/deprecated/systems/ring/scenario.ts";
 import type { Ring } from "../../../../src/api/deprecated/systems/ring/vocabulary.ts";
 import { seedsUpTo } from "../../../../src/course/scenarios/scenario.ts";
-import { testsTakeTurns } from "../../../support/tests-in-turn.ts";
-
-testsTakeTurns();
 
 const crash = (...crashed: readonly number[]): readonly Scheduled<Ring>[] =>
   crashed.map((node) => at(seconds(1), { kind: "crash", node }));

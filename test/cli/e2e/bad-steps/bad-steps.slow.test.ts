@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { folderOfTest } from "../../../support/folders.ts";
-import { inTurn } from "../../../support/turns.ts";
 import { program } from "../../../support/program.ts";
 import {
   commands,
@@ -52,7 +51,7 @@ describe.each(Object.keys(mistakes) as (keyof typeof mistakes)[])("a step that %
   const message = messages[mistake];
   const rows = sampled(Object.entries(commands), ([name]) => sample[mistake].test(name));
 
-  it.each(inTurn(rows))(
+  it.each(rows)(
     `${message === null ? "is allowed" : "is reported"} by %s`,
     { timeout: 100_000 },
     async (name, command) => {
@@ -66,19 +65,18 @@ describe.each(Object.keys(mistakes) as (keyof typeof mistakes)[])("a step that %
       expect(output).toMatch(
         message ?? /10 of 10 points|"points": 10|Held|No violation|Run 1 of 2|Linearizable/,
       );
+      if (isHanging && name === "verify") expect(output).toContain("no answer within 1 second.");
       if (message !== null && name !== "grade") expect(code).toBe(name === "check" ? 1 : 5);
     },
   );
 });
 
 describe("check and grade, when a project's step runs out of memory", { timeout: 100_000 }, () => {
-  it.each(
-    inTurn([
-      ["a scenario", "last && sequence <= last.sequence"],
-      // No scenario delivers an old call of the third client.
-      ["the random search", "input.from === 3 && last && sequence < last.sequence"],
-    ]),
-  )("keep the points of stage 1 if that happens in %s of stage 2", async (_, when) => {
+  it.each([
+    ["a scenario", "last && sequence <= last.sequence"],
+    // No scenario delivers an old call of the third client.
+    ["the random search", "input.from === 3 && last && sequence < last.sequence"],
+  ])("keep the points of stage 1 if that happens in %s of stage 2", async (_, when) => {
     const server = serverWith(mistakes["allocates in a loop"], when);
 
     const [checked, graded] = [

@@ -9,7 +9,6 @@ import { stripVTControlCharacters } from "node:util";
 import { root } from "../../../../dev/places.ts";
 import { shellArgument } from "../../../../src/text/index.ts";
 import { whyNoProgram } from "../../../support/needs.ts";
-import { turnVariable } from "../../../support/turns.ts";
 
 /** A reason for `needs` if this machine cannot install or run Wine. */
 export const whyNoWine =
@@ -109,14 +108,13 @@ export class Windows {
 
   /** Most variables of this process are those of npm and Vitest, and contain paths of Linux. */
   #environment(): NodeJS.ProcessEnv {
-    const { PATH, NODE_EXTRA_CA_CERTS: certificates, [turnVariable]: turn } = process.env;
+    const { PATH, NODE_EXTRA_CA_CERTS: certificates } = process.env;
     const network = Object.entries(process.env).filter(([name]) =>
       /proxy$|^npm_config_registry$/i.test(name),
     );
     return {
       ...Object.fromEntries(network),
       ...(certificates !== undefined && { NODE_EXTRA_CA_CERTS: `Z:${certificates}` }),
-      [turnVariable]: turn,
       PATH,
       USER: user,
       HOME: this.#folder,

@@ -20,7 +20,6 @@ import {
 import { after, tapsAt } from "../../../../src/course/repair/play/position.ts";
 import { createRandom, dataKey } from "../../../../src/protocols/core/index.ts";
 import { attempt, runOf } from "../../../../src/tools/board/index.ts";
-import { inTurn } from "../../../support/turns.ts";
 import { tableFor } from "../support.ts";
 import { beats, nameOf, tablesBefore } from "./support.ts";
 
@@ -147,26 +146,24 @@ test.each([1, 2, 3])("a random typed rule of round %i is defeated by the player'
   expect(kinds).toContain("stuck");
 });
 
-test.each(
-  inTurn([
-    [3, '"drains"', "rigged"],
-    [4, "true", "unsafe"],
-    [4, "false", "stuck"],
-    [4, "attempt > answered", "stuck"],
-    [4, "!vote && attempt >= answered", "stuck"],
-    [4, "attempt >= answered - 1", "unsafe"],
-    [4, "attempt >= answered || !vote", "unsafe"],
-    [4, "attempt >= answered || vote?.plan === plan", "unsafe"],
-    [4, "attempt >= answered || attempt > 3", "unsafe"],
-    [4, "String(attempt) >= String(answered)", "unsafe"],
-    [4, "attempt >= answered && attempt < 11", "stuck"],
-    [4, "attempt >= answered && (!vote || vote.plan === plan)", "stuck"],
-    [5, "own", "unsafe"],
-    [5, "b.plan", "unsafe"],
-    [5, "String(a.attempt) > String(b.attempt) ? a.plan : b.plan", "unsafe"],
-    [5, "b.attempt > a.attempt ? b.plan : null", "stuck"],
-  ] as const),
-)("in round %i, the player finishes the attack on %s", (round, line, kind) => {
+test.each([
+  [3, '"drains"', "rigged"],
+  [4, "true", "unsafe"],
+  [4, "false", "stuck"],
+  [4, "attempt > answered", "stuck"],
+  [4, "!vote && attempt >= answered", "stuck"],
+  [4, "attempt >= answered - 1", "unsafe"],
+  [4, "attempt >= answered || !vote", "unsafe"],
+  [4, "attempt >= answered || vote?.plan === plan", "unsafe"],
+  [4, "attempt >= answered || attempt > 3", "unsafe"],
+  [4, "String(attempt) >= String(answered)", "unsafe"],
+  [4, "attempt >= answered && attempt < 11", "stuck"],
+  [4, "attempt >= answered && (!vote || vote.plan === plan)", "stuck"],
+  [5, "own", "unsafe"],
+  [5, "b.plan", "unsafe"],
+  [5, "String(a.attempt) > String(b.attempt) ? a.plan : b.plan", "unsafe"],
+  [5, "b.attempt > a.attempt ? b.plan : null", "stuck"],
+] as const)("in round %i, the player finishes the attack on %s", (round, line, kind) => {
   expect(expectDefeat(tablesBefore(round), tableFor(rounds[round - 1]!, line))).toBe(kind);
 });
 

@@ -6,7 +6,6 @@ import {
   viewChangeCosts,
 } from "../../../../src/course/scenarios/index.ts";
 import { unsigned } from "../../../../src/api/deprecated/scenarios/byzantine/unsigned.ts";
-import { inTurn } from "../../../support/turns.ts";
 
 /** What papers have a command cost that is asked by a client elsewhere, with n replicas. */
 const byHand: Readonly<Record<string, { messages: (n: number) => number; delays: (n: number) => number }>> = {
@@ -85,13 +84,11 @@ describe("a view change", () => {
     }
   });
 
-  it.each(
-    inTurn([
-      ["PBFT", 3],
-      ["HotStuff", 2],
-      ["HotStuff, threshold signatures", 1],
-    ]),
-  )("in %s takes O(n^%i) bytes and signatures", (name, power) => {
+  it.each([
+    ["PBFT", 3],
+    ["HotStuff", 2],
+    ["HotStuff, threshold signatures", 1],
+  ] as const)("in %s takes O(n^%i) bytes and signatures", (name, power) => {
     const [small, large] = [16, 31].map((replicas) => viewChangeCosts[name]({ replicas, seed: 1 }).change);
     const growth = (of: "bytes" | "signatures"): number =>
       Math.log(large![of] / small![of]) / Math.log(31 / 16);

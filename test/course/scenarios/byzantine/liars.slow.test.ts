@@ -26,9 +26,6 @@ import { equivocating } from "../../../../src/api/deprecated/protocols/byzantine
 import { pbftLies } from "../../../../src/protocols/pbft/lies.ts";
 import { extendsFrom } from "../../../../src/protocols/hotstuff/blocks.ts";
 import { twoPhases } from "../../../protocols/hotstuff/two-phases.ts";
-import { testsTakeTurns } from "../../../support/tests-in-turn.ts";
-
-testsTakeTurns();
 
 /** A run in words, for the report of a test. */
 const storyOf = <V extends ProtocolTypes>(trace: Trace<V>, phrases: Phrasebook<V>): string =>

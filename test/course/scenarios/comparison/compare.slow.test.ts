@@ -11,9 +11,6 @@ import {
   randomSchedule,
 } from "../../../../src/api/deprecated/scenarios/comparison/schedule.ts";
 import { describeSchedule } from "../../../../src/api/scenarios.ts";
-import { testsTakeTurns } from "../../../support/tests-in-turn.ts";
-
-testsTakeTurns();
 
 /** What papers have a command cost, with n nodes. Commands come one at a time, so that nothing is batched. */
 interface ByHand {

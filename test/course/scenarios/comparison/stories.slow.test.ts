@@ -24,9 +24,6 @@ import {
   seconds,
 } from "../../../../src/protocols/core/index.ts";
 import { seedsUpTo } from "../../../../src/course/scenarios/scenario.ts";
-import { testsTakeTurns } from "../../../support/tests-in-turn.ts";
-
-testsTakeTurns();
 
 const { summary, trace } = deposedLeader.run();
 

@@ -14,9 +14,6 @@ import {
   zabAgainstPaxos,
 } from "../../../../src/api/scenarios.ts";
 import { seedsUpTo } from "../../../../src/course/scenarios/scenario.ts";
-import { testsTakeTurns } from "../../../support/tests-in-turn.ts";
-
-testsTakeTurns();
 
 describe("comparisonTable", () => {
   const rows = comparisonTable({ f: 1, seeds: 1 });

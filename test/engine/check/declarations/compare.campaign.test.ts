@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { inTurn } from "../../../support/turns.ts";
 import { compareSeeds } from "./compare.ts";
 
 /** To divide the campaign among machines, give each a range of seeds, such as PAXOSLAB_SEEDS=0-50000. The end is exclusive. */
@@ -13,7 +12,7 @@ const ranges = Array.from({ length: Math.ceil((end - first) / batch) }, (_, nth)
   Math.min(end, first + (nth + 1) * batch),
 ]);
 
-test.for(inTurn(ranges, { every: 5 }))(
+test.for(ranges)(
   "the checker agrees with the plain search on the protocols of seeds %i to %i",
   { timeout: 900_000 },
   async ([from, to], { annotate }) => {

@@ -8,7 +8,7 @@ import {
   type Model,
 } from "../../../../src/engine/check/index.ts";
 import { isWithin } from "../../../../src/engine/check/reference/actions.ts";
-import { alwaysInTurn } from "../../../support/always.ts";
+import { always } from "../../../support/always.ts";
 import { randomModel, type Nonsense } from "../random-model.ts";
 import { naiveLiveness, type Verdict } from "./naive-liveness.ts";
 
@@ -76,7 +76,7 @@ const withQuestion: fc.Arbitrary<Model<Nonsense>> = fc
  */
 export function compareVerdicts(models: number): Readonly<Record<Verdict, number>> {
   const seen: Record<Verdict, number> = { held: 0, violated: 0, "cut off": 0 };
-  alwaysInTurn(
+  always(
     fc.property(withQuestion, (model) => {
       if (!isWithin(model, initialOutcome(model).state)) return;
       const expected = naiveLiveness(model, model.eventually![0]!, { states: 25, conditions: 7 });
@@ -100,7 +100,7 @@ export function compareVerdicts(models: number): Readonly<Record<Verdict, number
  */
 export function compareNetworks(models: number): number {
   let compared = 0;
-  alwaysInTurn(
+  always(
     fc.property(withQuestion, fc.boolean(), (drawn, crashesForever) => {
       const { fairness: _, within: __, protocol, ...rest } = drawn;
       const model: Model<Nonsense> = {

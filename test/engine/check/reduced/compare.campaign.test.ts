@@ -4,7 +4,6 @@ import { basename, dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
 import { edited, type Edit } from "../../mutants/plain/listings.ts";
-import { inTurn } from "../../../support/turns.ts";
 import { compareSymmetric } from "./compare-symmetric.ts";
 import { compareSeeds } from "./compare.ts";
 
@@ -13,7 +12,7 @@ const batch = 500;
 
 const firstSeeds = Array.from({ length: 23 }, (_, nth) => nth * batch + 1);
 
-test.each(inTurn(firstSeeds, { every: 5 }))(
+test.each(firstSeeds)(
   "the reduced search agrees with the reference from seed %i on",
   // Most batches take a minute, but a single model with large clouds can take two.
   { timeout: 900_000 },

@@ -7,7 +7,6 @@ import {
   type Property,
   type Protocol,
 } from "../../../../src/protocols/core/index.ts";
-import { inTurn } from "../../../support/turns.ts";
 
 /** A server lends a lock for 100 ms, and workers use it. */
 interface Lease {
@@ -122,23 +121,21 @@ function verdict(habits: Habits, time: Partial<Model<Lease>["time"]>): Report<Le
 
 const ms = milliseconds;
 
-test.each(
-  inTurn([
-    ["counts from the ask", { from: "ask" }, { delay: { max: ms(30) } }],
-    ["counts from the ask, and messages take any time", { from: "ask" }, { until: ms(200) }],
-    [
-      "stops 20 ms earlier, and clocks are 10 % wrong",
-      { from: "ask", margin: ms(20) },
-      { drift: 0.1, delay: { max: ms(10) } },
-    ],
-    [
-      "stops 20 ms earlier, and may stand still for 20 ms",
-      { from: "ask", margin: ms(20) },
-      { pause: ms(20), delay: { max: ms(10) } },
-    ],
-    ["renews, and counts from the ask", { from: "ask", renewals: 1 }, { delay: { max: ms(20) } }],
-  ]),
-)("a lease holds if the worker %s", (_, habits, time) => {
+test.each([
+  ["counts from the ask", { from: "ask" }, { delay: { max: ms(30) } }],
+  ["counts from the ask, and messages take any time", { from: "ask" }, { until: ms(200) }],
+  [
+    "stops 20 ms earlier, and clocks are 10 % wrong",
+    { from: "ask", margin: ms(20) },
+    { drift: 0.1, delay: { max: ms(10) } },
+  ],
+  [
+    "stops 20 ms earlier, and may stand still for 20 ms",
+    { from: "ask", margin: ms(20) },
+    { pause: ms(20), delay: { max: ms(10) } },
+  ],
+  ["renews, and counts from the ask", { from: "ask", renewals: 1 }, { delay: { max: ms(20) } }],
+] as const)("a lease holds if the worker %s", (_, habits, time) => {
   expect(verdict(habits, time).violation).toBeNull();
 });
 

@@ -2,10 +2,9 @@ import { expect, test } from "vitest";
 import { resultText, verify } from "../../../../src/tools/verify/index.ts";
 import { explore, explorer, racingExplorer } from "../../../../src/engine/check/index.ts";
 import { reduce, replayStrictly } from "../../check/reduced/compare.ts";
-import { inTurn } from "../../../support/turns.ts";
 import { brokenModels, correctModels, countingPaxos } from "./models.ts";
 
-test.each(inTurn(Object.entries(correctModels)))("verify proves %s", async (_, model) => {
+test.each(Object.entries(correctModels))("verify proves %s", async (_, model) => {
   expect(await verify(await model(), { states: 500_000, walks: "off" })).toMatchObject({
     outcome: { kind: "held" },
     gaps: [],

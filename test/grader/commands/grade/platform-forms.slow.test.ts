@@ -3,7 +3,6 @@ import { expect, it } from "vitest";
 import { contentsOf } from "../../../../src/grader/intake/contents.ts";
 import { workFile } from "../../../../src/lab/shared/work-file.ts";
 import { escapeHtml } from "../../../../src/text/index.ts";
-import { inTurn } from "../../../support/turns.ts";
 import { recipientInMoodle } from "../../importers.ts";
 import { oneHomework, right, wrong } from "./one-homework.ts";
 
@@ -18,34 +17,30 @@ const paragraphs = right
   .map((line) => `<p>${escapeHtml(line)}</p>`)
   .join("");
 
-it.each(
-  inTurn([
-    [
-      "raoasha_101_text.html",
-      `<head><title>hw1: Asha Rao</title></head><body><h1>hw1: Asha Rao</h1><div>${paragraphs}</div></body>`,
-    ],
-    ["raoasha_101_1_paxoslab-work (1).json", work],
-    ["raoasha_101_1_homework.json", Buffer.from(`\uFEFF${work}`, "utf16le")],
-    ["Asha Rao 2026-10-10 paxoslab-work.json", work],
-  ]),
-)("a correct solution in %s gets full points", async (name, content) => {
+it.each([
+  [
+    "raoasha_101_text.html",
+    `<head><title>hw1: Asha Rao</title></head><body><h1>hw1: Asha Rao</h1><div>${paragraphs}</div></body>`,
+  ],
+  ["raoasha_101_1_paxoslab-work (1).json", work],
+  ["raoasha_101_1_homework.json", Buffer.from(`\uFEFF${work}`, "utf16le")],
+  ["Asha Rao 2026-10-10 paxoslab-work.json", work],
+])("a correct solution in %s gets full points", async (name, content) => {
   const { grade, points } = await oneHomework({ [name]: content });
   expect([await grade(), points()]).toEqual([0, [10, 0, 0]]);
 });
 
-it.each(
-  inTurn([
-    ["a forbidden import", "ballots.ts", `import "node:assert";\n${right}`, "imports node:assert"],
-    [
-      "a name that only Node has",
-      "ballots.ts",
-      right.replaceAll(/^export function.*\{$/gm, "$& if (process.env.DEBUG) {}"),
-      "No check ran",
-    ],
-    ["only a README", "README.md", "See my repository.", "README.md"],
-    ["a truncated work file", "paxoslab-work.json", work.slice(0, 200), "work file is damaged"],
-  ]),
-)("a zero for %s is flagged", async (_, name, content, reason) => {
+it.each([
+  ["a forbidden import", "ballots.ts", `import "node:assert";\n${right}`, "imports node:assert"],
+  [
+    "a name that only Node has",
+    "ballots.ts",
+    right.replaceAll(/^export function.*\{$/gm, "$& if (process.env.DEBUG) {}"),
+    "No check ran",
+  ],
+  ["only a README", "README.md", "See my repository.", "README.md"],
+  ["a truncated work file", "paxoslab-work.json", work.slice(0, 200), "work file is damaged"],
+])("a zero for %s is flagged", async (_, name, content, reason) => {
   const { grade, points, said } = await oneHomework({ [`raoasha_101_1_${name}`]: content });
   expect([await grade(), points()]).toEqual([5, [0, 0, 0]]);
   expect(said()).toContain(reason);

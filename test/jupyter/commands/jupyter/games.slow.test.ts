@@ -6,7 +6,6 @@ import { findDependencies, isImport, namesIn } from "../../../../src/lab/shared/
 import { written } from "../../../lessons/lessons.ts";
 import { changedOutputs } from "../../../lessons/results/changes.ts";
 import { startLessonKernel } from "../../../lessons/support/kernel.ts";
-import { inTurn } from "../../../support/turns.ts";
 
 /** The cells whose stored output tells the reader to run them, without a word about the cells above. */
 const invitations = written.flatMap(({ slug, notebook }) => {
@@ -52,15 +51,12 @@ describe("in a copy for Jupyter, a cell whose output asks to be run", () => {
       );
   });
 
-  test.each(inTurn(invitations))(
-    "gives its stored output in a fresh kernel: $slug, $id",
-    async ({ copy, cell }) => {
-      const kernel = await startLessonKernel("error");
-      onTestFinished(async () => kernel.shutdown());
-      const alone = { ...copy, cells: [cell] };
-      const { notebook, end } = await runCells(alone, kernel);
-      expect(end).toMatchObject({ kind: "completed" });
-      expect(changedOutputs(alone, notebook)).toEqual([]);
-    },
-  );
+  test.each(invitations)("gives its stored output in a fresh kernel: $slug, $id", async ({ copy, cell }) => {
+    const kernel = await startLessonKernel("error");
+    onTestFinished(async () => kernel.shutdown());
+    const alone = { ...copy, cells: [cell] };
+    const { notebook, end } = await runCells(alone, kernel);
+    expect(end).toMatchObject({ kind: "completed" });
+    expect(changedOutputs(alone, notebook)).toEqual([]);
+  });
 });

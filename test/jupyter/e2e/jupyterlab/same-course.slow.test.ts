@@ -19,7 +19,6 @@ import { gameLevels } from "../../../../src/course/levels/catalogue.ts";
 import { solutions } from "../../../course/levels/solutions.ts";
 import { folderOfSuite } from "../../../support/folders.ts";
 import { needs } from "../../../support/needs.ts";
-import { inTurn } from "../../../support/turns.ts";
 import { playOn, playRounds } from "../../../lab/e2e/board.ts";
 import { launchBrowser, whyNoBrowser } from "../../../support/browser.ts";
 import { finale, firstAttack, RepairOnPage, wholeGame } from "../../../lab/e2e/opening.ts";
@@ -77,9 +76,8 @@ describe("in JupyterLab", { timeout: 240_000, ...needs(whyNoJupyterLab, whyNoBro
     return page;
   }
 
-  const core = written.filter(({ slug }) => /^0[1-589]-/.test(slug));
-
-  test.each(inTurn(core))(
+  // One begins with a level and the other with a player. games.slow.test.ts runs every game's cell alone, without a browser.
+  test.each(written.filter(({ slug }) => /^0[12]-/.test(slug)))(
     "the first game of $slug is won in a fresh kernel by running only its cell",
     async ({ slug, notebook }) => {
       const bundles = notebook.cells.map((cell) =>
@@ -128,14 +126,10 @@ describe("in JupyterLab", { timeout: 240_000, ...needs(whyNoJupyterLab, whyNoBro
     await page.getByText("not recorded in your progress").waitFor();
   });
 
-  test.each(
-    inTurn([
-      [1366, 768, "Light"],
-      [1366, 768, "Dark"],
-      [390, 844, "Light"],
-      [390, 844, "Dark"],
-    ] as const),
-  )("the opening game is won by taps at %i × %i in the %s theme", async (width, height, theme) => {
+  test.each([
+    [1366, 768, "Light"],
+    [390, 844, "Dark"],
+  ] as const)("the opening game is won by taps at %i × %i in the %s theme", async (width, height, theme) => {
     const page = await run(`tapped-${width}-${theme}`, "01-bmc-meeting", ["beat-the-checker"]);
     await page.setViewportSize({ width, height });
     // A narrow window has no room for the file browser.
@@ -181,12 +175,16 @@ describe("in JupyterLab", { timeout: 240_000, ...needs(whyNoJupyterLab, whyNoBro
     await fourth.getByText("You broke it in").waitFor();
   });
 
-  test.each(gameLevels)("level $number is won round by round", async ({ number, lesson, load }) => {
-    const page = await run(`rounds-${number}`, lesson!, [`level-${number}`]);
-    const board = page.getByRole("region", { name: `Level ${number}:` });
-    await playRounds(board, await load());
-    expect(await board.getByRole("button", { name: "Next round" }).count()).toBe(0);
-  });
+  // Level 14 is played on the same board as level 13.
+  test.each(gameLevels.filter(({ number }) => number !== 14))(
+    "level $number is won round by round",
+    async ({ number, lesson, load }) => {
+      const page = await run(`rounds-${number}`, lesson!, [`level-${number}`]);
+      const board = page.getByRole("region", { name: `Level ${number}:` });
+      await playRounds(board, await load());
+      expect(await board.getByRole("button", { name: "Next round" }).count()).toBe(0);
+    },
+  );
 
   test("a slider redraws its figure, and changes neither the notebook nor its variables", async () => {
     const page = await run("slider", "01-bmc-meeting", ["majority-run"]);

@@ -4,7 +4,6 @@ import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { readNotebook, writeNotebook } from "../../../../src/kernel/ipynb/index.ts";
 import { codeCell, notebookOf } from "../../../kernel/ipynb/example.ts";
-import { inTurn } from "../../../support/turns.ts";
 import { paxoslab } from "../../../support/cli.ts";
 import { fails, imports, inKernel, outputsIn, printed } from "./in-kernel.ts";
 
@@ -196,18 +195,16 @@ it("paxoslab run -p sets parameters and records them in the output notebook", as
 });
 
 describe("bad usage exits with 2 and a message", () => {
-  it.each(
-    inTurn([
-      [["run"], "missing required argument 'file'"],
-      [["run", "a.ipynb", "--htlm"], "unknown option '--htlm'; did you mean --html?"],
-      [["run", "a.ipynb", "--timeout", "soon"], "Expected a number of seconds greater than 0"],
-      [["run", "a.ipynb", "-p", "5"], "Expected a name and a value, for example n=5."],
-      [["run", "a.ipynb", "--html"], "--html needs an output location"],
-      [["run", "a.ipynb", "--in-place", "--out", "b"], "cannot be used with option '--out <dir>'"],
-      [["run", "a/x.ipynb", "b/x.ipynb", "--out", "c"], "would both be written to c/x.ipynb"],
-      [["rnu"], "unknown command 'rnu'; did you mean run?"],
-    ]),
-  )("%j", async (args, sentence) => {
+  it.each([
+    [["run"], "missing required argument 'file'"],
+    [["run", "a.ipynb", "--htlm"], "unknown option '--htlm'; did you mean --html?"],
+    [["run", "a.ipynb", "--timeout", "soon"], "Expected a number of seconds greater than 0"],
+    [["run", "a.ipynb", "-p", "5"], "Expected a name and a value, for example n=5."],
+    [["run", "a.ipynb", "--html"], "--html needs an output location"],
+    [["run", "a.ipynb", "--in-place", "--out", "b"], "cannot be used with option '--out <dir>'"],
+    [["run", "a/x.ipynb", "b/x.ipynb", "--out", "c"], "would both be written to c/x.ipynb"],
+    [["rnu"], "unknown command 'rnu'; did you mean run?"],
+  ])("%j", async (args, sentence) => {
     const run = await paxoslab(...args);
     expect(run).toMatchObject({ code: 2, stdout: "" });
     expect(run.stderr).toMatch(/^paxoslab: [^\n]+\n$/);

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { inTurn } from "../../../support/turns.ts";
 import { flawsOn, settled } from "./slides.ts";
 import { describeDecks, flawsInDeck, screens } from "./suite.ts";
 
@@ -14,12 +13,10 @@ const core = [
 ];
 
 describeDecks("the back row", ({ open }) => {
-  test.each(inTurn(core.flatMap((slug) => screens.map((screen) => ({ slug, ...screen, screen })))))(
-    "can read every slide of $slug at $width × $height",
-    async ({ slug, screen }) => {
-      expect(await flawsInDeck(await open(`/lessons/${slug}?present`, screen))).toEqual([]);
-    },
-  );
+  // all.campaign.test.ts tries every lesson on every screen.
+  test.each(core)("can read every slide of %s on the smallest screen", async (slug) => {
+    expect(await flawsInDeck(await open(`/lessons/${slug}?present`, screens[0]))).toEqual([]);
+  });
 
   test.each([
     [".slide-heading { font-size: 10px !important }", /has 2.3%/],

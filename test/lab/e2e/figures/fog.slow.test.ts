@@ -9,7 +9,6 @@ import { playbackHtml } from "../../../../src/figures/playback/html.ts";
 import type { Move, Playback } from "../../../../src/figures/player/index.ts";
 import { gameType } from "../../../../src/kernel/ipynb/lesson.ts";
 import { readNotebook } from "../../../../src/kernel/ipynb/index.ts";
-import { inTurn } from "../../../support/turns.ts";
 import { launchBrowser, whyNoBrowser } from "../../../support/browser.ts";
 import { needs } from "../../../support/needs.ts";
 
@@ -67,7 +66,7 @@ describe(
 
     // Each lesson that has a game has a transcript of it.
     const transcripts = readdirSync(join(import.meta.dirname, "../../../lessons/games"));
-    test.each(inTurn(transcripts.map((name) => name.replace(".txt", ".ipynb"))))("%s", async (lesson) => {
+    test.each(transcripts.map((name) => name.replace(".txt", ".ipynb")))("%s", async (lesson) => {
       const games = await gamesIn(lesson);
       const turns = games.flatMap(([, game]) => questionsOf(game));
       expect(turns.length).toBeGreaterThan(0);

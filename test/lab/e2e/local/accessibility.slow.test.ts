@@ -9,9 +9,9 @@ import { explorerHtml } from "../../../../src/api/deprecated/figures/html.ts";
 import { explorerView, modelNamed } from "../../../../src/tools/verify/index.ts";
 import { gameLevels } from "../../../../src/course/levels/catalogue.ts";
 import { solutions } from "../../../course/levels/solutions.ts";
-import { inTurn } from "../../../support/turns.ts";
 import { playOn, playRounds } from "../board.ts";
 import { boxes, finale, firstAttack, RepairOnPage, rightCards } from "../opening.ts";
+import { sampled } from "../../../support/always.ts";
 import { typed } from "../../../support/typed.ts";
 import { describeLab } from "./suite.ts";
 import type { LabVisit } from "./lab-page.ts";
@@ -20,14 +20,15 @@ Object.assign(process.env, typed);
 
 const lesson = "02-single-decree";
 
-const displays = inTurn(
+/** The first two have each theme and each width. */
+const displays = sampled(
   [
     ["light", 390],
     ["dark", 1280],
     ["light", 1280],
     ["dark", 390],
-  ],
-  { every: 4 },
+  ] as const,
+  (_, index) => index < 2,
 );
 
 describeLab("accessibility of the lab (axe-core)", accessibilityTests, { timeout: 300_000 });
@@ -168,7 +169,6 @@ async function allViolations(page: Page, part: string): Promise<readonly string[
       found.add(`${violation} (${colorScheme}, ${width} px)`);
   }
   await page.emulateMedia({ reducedMotion: null });
-  // The test continues on a laptop, whichever display had its turn.
   await page.setViewportSize({ width: 1280, height: 900 });
   return [...found];
 }

@@ -7,7 +7,6 @@ import { assert, beforeEach, expect, onTestFinished, test } from "vitest";
 import { isCopyOf } from "../../../../src/tools/board/taps.ts";
 import { levelNumbered, levels } from "../../../../src/course/levels/index.ts";
 import { buttonsFor, play, solutions } from "../../../course/levels/solutions.ts";
-import { inTurn } from "../../../support/turns.ts";
 import { playOn } from "../board.ts";
 import { afterRedraw } from "../../../support/browser.ts";
 import { program } from "../../../support/program.ts";
@@ -48,12 +47,10 @@ describeLab("the game levels", (visit) => {
   const scoreOn = async (board: Locator) => board.locator(".score").textContent();
   const captionOn = async (board: Locator) => board.locator("p.caption").textContent();
 
-  test.each(
-    inTurn([
-      ["laptop", { viewport: { width: 1366, height: 768 }, hasTouch: false }],
-      ["phone", { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }],
-    ]),
-  )("can all be won on a %s without scrolling, on large targets that stay in place", async (_, device) => {
+  test.each([
+    ["laptop", { viewport: { width: 1366, height: 768 }, hasTouch: false }],
+    ["phone", { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }],
+  ])("can all be won on a %s without scrolling, on large targets that stay in place", async (_, device) => {
     const page = await newPage({ ...device, reducedMotion: "no-preference" });
     const board = page.locator(".board");
     const scrolling = async () =>
@@ -306,7 +303,7 @@ describeLab("the game board", (visit) => {
     const model = singleDecreeModel({ nodes: 3, proposers: 2, ballots: 2, crashes: 1 });
     export default { ...model, protocol: { ...model.protocol, name: "<!--<script></script>" } };`;
 
-  test.each(inTurn(["utf8", "utf16le"]))(
+  test.each(["utf8", "utf16le"] as const)(
     "of verify --explore follows a long run of a model in %s",
     async (encoding) => {
       const { page } = await explore(encoding, Buffer.from(`\uFEFF${paxos}`, encoding));

@@ -1,41 +1,12 @@
-import { readFile, writeFile } from "node:fs/promises";
-import { join } from "node:path";
-import type { BrowserContextOptions } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
 import { rounds } from "../../../../src/course/repair/index.ts";
-import { startLab } from "../../../../src/lab/server/index.ts";
 import { solutions } from "../../../course/levels/solutions.ts";
 import { correctTables } from "../../../course/repair/support.ts";
-import { folderOfTest } from "../../../support/folders.ts";
-import { inTurn } from "../../../support/turns.ts";
 import { playOn } from "../board.ts";
 import { launchBrowser } from "../../../support/browser.ts";
 import { boxes, finale, firstAttack, RepairOnPage, rightCards, wholeGame } from "../opening.ts";
+import { laptop, phone, visit } from "./first-visit.ts";
 import { describeInBrowser } from "./suite.ts";
-import { isHardToTap, targetsOn } from "./targets.ts";
-
-/** A first visit to the course. @param levels the results that the work folder already has. */
-async function visit(options: BrowserContextOptions = {}, levels?: object) {
-  const work = folderOfTest();
-  if (levels) await writeFile(join(work, "levels.json"), JSON.stringify({ version: 1, levels }));
-  const lab = await startLab({
-    port: 0,
-    notebooks: join(import.meta.dirname, "../../../../notebooks"),
-    work,
-  });
-  const page = await (await launchBrowser()).newPage({ viewport: { width: 1366, height: 768 }, ...options });
-  const errors: string[] = [];
-  page.on("pageerror", ({ message }) => errors.push(message));
-  onTestFinished(async () => {
-    await page.context().close();
-    await lab.close();
-    expect(errors).toEqual([]);
-  });
-  await page.goto(lab.url);
-  const stored = async () => JSON.parse(await readFile(join(work, "levels.json"), "utf8")).levels;
-  const open = async (path: string) => page.goto(new URL(path, lab.url).href);
-  return { page, stored, open, game: new RepairOnPage(page) };
-}
 
 /** The results of somebody who has won this many rounds. */
 function afterRounds(count: number) {
@@ -48,54 +19,6 @@ function afterRounds(count: number) {
 }
 
 describeInBrowser("Beat the checker", {}, () => {
-  const laptop = { viewport: { width: 1366, height: 768 }, hasTouch: true };
-  const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
-  test.each(
-    inTurn(
-      (["light", "dark"] as const).flatMap((colorScheme) => [
-        ["laptop", colorScheme, { ...laptop, colorScheme }] as const,
-        ["phone", colorScheme, { ...phone, colorScheme }] as const,
-      ]),
-      { kindOf: ([name]) => name },
-    ),
-  )(
-    "is won on a %s in the %s theme by taps alone, without scrolling or any worker, and leads to why the rules work",
-    async (_, __, device) => {
-      const { page, stored } = await visit(device);
-      const workers: string[] = [];
-      page.on("worker", (worker) => workers.push(worker.url()));
-      const game = new RepairOnPage(page, undefined, async (button) => {
-        await button.waitFor();
-        // The game itself has to bring each control into view.
-        await expect
-          .poll(async () =>
-            (await targetsOn(game.board)).filter(({ name }) => name !== "Undo").filter(isHardToTap),
-          )
-          .toEqual([]);
-        await button.tap();
-      });
-      const levels = page.getByRole("navigation", { name: "Levels" });
-      await game.press(...wholeGame.slice(0, -3));
-      expect(await levels.count()).toBe(0);
-      await game.press("Try every order");
-      await levels.waitFor();
-      await game.see("88,905 situations");
-      await game.press(...finale);
-      await game.see("You have invented Paxos.");
-      expect([workers, await page.evaluate(() => document.documentElement.scrollWidth)]).toEqual([
-        [],
-        device.viewport.width,
-      ]);
-      await expect.poll(stored).toMatchObject({ 0: { best: 5, repairs: { length: 6 } } });
-      await page.getByRole("link", { name: "Why your rules work" }).tap();
-      await page.waitForURL(/01-bmc-meeting/);
-      const heading = page.getByRole("heading", { name: "Why your rules work" });
-      await expect.poll(async () => (await heading.boundingBox())?.y).toSatisfy((y) => y > 0 && y < 300);
-      await page.getByRole("heading", { name: "Building a better vote" }).scrollIntoViewIfNeeded();
-      await game.see("You have invented Paxos.");
-    },
-  );
-
   test("stops round 4 at the first lost position, and says when its rule is negated", async () => {
     const { page, game, stored } = await visit({}, afterRounds(3));
     await game.press(...boxes("B1 K1"));
@@ -300,17 +223,15 @@ describeInBrowser("Beat the checker", {}, () => {
 });
 
 describeInBrowser("a level of Raft", {}, () => {
-  test.each(
-    inTurn([
-      [
-        10,
-        "If its last term is at least the voter’s.",
-        "ends at index 1 in term 1",
-        "(candidate.term - voter.term || candidate.index - voter.index) >= 0",
-      ],
-      [11, "Unless it is the first entry", "does not commit entry 1", "term >= currentTerm - 1"],
-    ]),
-  )("%i lets its winner supply the rule, and keeps it", async (number, wrongCard, turningPoint, line) => {
+  test.each([
+    [
+      10,
+      "If its last term is at least the voter’s.",
+      "ends at index 1 in term 1",
+      "(candidate.term - voter.term || candidate.index - voter.index) >= 0",
+    ],
+    [11, "Unless it is the first entry", "does not commit entry 1", "term >= currentTerm - 1"],
+  ])("%i lets its winner supply the rule, and keeps it", async (number, wrongCard, turningPoint, line) => {
     const { page, open, stored } = await visit();
     await open(`/#level-${number}`);
     const level = new RepairOnPage(page, `Level ${number}:`);

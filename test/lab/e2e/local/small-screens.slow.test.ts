@@ -1,6 +1,5 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { inTurn } from "../../../support/turns.ts";
 import { cutTexts } from "./cut-text.ts";
 import { LessonOnPage } from "./lab-page.ts";
 import { describeLab } from "./suite.ts";
@@ -8,13 +7,11 @@ import { describeLab } from "./suite.ts";
 const widths = [1366, 1024, 820, 600, 390, 320];
 
 describeLab("the lab's pages on small screens", (visit) => {
-  test.each(
-    inTurn([
-      ["/", ".lessons li"],
-      ["/lessons/00-first-steps", ".contents li"],
-      ["/exercises/acceptor", "main"],
-    ]),
-  )("%s cuts no text off, from a phone to a laptop", async (path, part) => {
+  test.each([
+    ["/", ".lessons li"],
+    ["/lessons/00-first-steps", ".contents li"],
+    ["/exercises/acceptor", "main"],
+  ])("%s cuts no text off, from a phone to a laptop", async (path, part) => {
     const page = await visit.open(path);
     await page.locator(part).first().waitFor({ state: "attached" });
     const cut: string[] = [];

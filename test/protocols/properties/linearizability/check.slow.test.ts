@@ -11,7 +11,7 @@ import {
   type KeyValueResult,
   type SequentialSpecification,
 } from "../../../../src/protocols/properties/index.ts";
-import { alwaysInTurn } from "../../../support/always.ts";
+import { always } from "../../../support/always.ts";
 import { histories, subjects } from "./histories.ts";
 
 type KeyValueCall = Call<KeyValueOperation, KeyValueResult>;
@@ -165,7 +165,7 @@ test.each(subjects.map((subject) => [subject.specification.name, subject] as con
       outcomes,
       ...(partition && { partition }),
     };
-    alwaysInTurn(
+    always(
       fc.property(histories(subject, 14), (history) => {
         const verdict = checkLinearizability(history, subject.specification);
         expect(checkLinearizability(history, bare).kind).toBe(verdict.kind);

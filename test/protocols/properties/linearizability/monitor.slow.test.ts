@@ -13,10 +13,7 @@ import {
 } from "../../../../src/protocols/properties/index.ts";
 import { historyThrough } from "../../../../src/api/deprecated/protocols/properties/histories.ts";
 import { always } from "../../../support/always.ts";
-import { testsTakeTurns } from "../../../support/tests-in-turn.ts";
 import { subjects, type Subject } from "./histories.ts";
-
-testsTakeTurns();
 
 /** Clients that are nodes: they send what they ask, and receive what they are told. */
 interface Clients extends ProtocolTypes {

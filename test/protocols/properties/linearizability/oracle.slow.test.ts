@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { always, alwaysInTurn } from "../../../support/always.ts";
+import { always } from "../../../support/always.ts";
 import { checkLinearizability } from "../../../../src/protocols/properties/index.ts";
 import { isAllowed, isLinearizableByBruteForce, keepsRealTime } from "./brute-force.ts";
 import { histories, subjects } from "./histories.ts";
@@ -26,7 +26,7 @@ describe.each(subjects.map((subject) => [subject.specification.name, subject] as
     });
 
     test("the returned order respects real time and the specification", () => {
-      alwaysInTurn(
+      always(
         fc.property(histories(subject, 12), (history) => {
           const verdict = checkLinearizability(history, specification);
           fc.pre(verdict.kind === "linearizable");

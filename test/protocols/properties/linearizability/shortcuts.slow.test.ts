@@ -16,7 +16,7 @@ import {
   type Transaction,
   type TransactionStep,
 } from "../../../../src/protocols/properties/index.ts";
-import { always, alwaysInTurn } from "../../../support/always.ts";
+import { always } from "../../../support/always.ts";
 import { isAllowed, keepsRealTime } from "./brute-force.ts";
 
 /** The same specification without its shortcut: the checker always has to search. */
@@ -37,7 +37,7 @@ function agreesWithTheSearch<State, Operation, Result>(
 ): Readonly<Record<LinearizabilityVerdict<unknown>["kind"], number>> {
   const verdicts = { linearizable: 0, "not linearizable": 0, unknown: 0 };
   const slow = searched(specification);
-  const tried = alwaysInTurn(
+  const tried = always(
     fc.property(histories, (history) => {
       const verdict = checkLinearizability(history, specification);
       expect(verdict.kind).toBe(checkLinearizability(history, slow).kind);

@@ -1,11 +1,10 @@
 import { expect, test } from "vitest";
-import { inTurn } from "../../../support/turns.ts";
 import { tally } from "./compare.ts";
 
 const size = 250;
 const firstSeeds = Array.from({ length: 12 }, (_, index) => 1 + index * size);
 
-test.each(inTurn(firstSeeds))(
+test.each(firstSeeds)(
   `verify and play agree with plain JavaScript on ${size} generated classes, starting at seed %i`,
   async (first) => {
     const { counts, failures } = await tally(Array.from({ length: size }, (_, index) => first + index));

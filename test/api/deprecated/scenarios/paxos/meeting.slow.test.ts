@@ -7,9 +7,6 @@ import {
   promenade,
 } from "../../../../../src/api/deprecated/scenarios/paxos/meeting.ts";
 import { seedsUpTo } from "../../../../../src/course/scenarios/scenario.ts";
-import { testsTakeTurns } from "../../../../support/tests-in-turn.ts";
-
-testsTakeTurns();
 
 const knownAt = (story: ReturnType<typeof bmcMeeting.run>, ward: Ward): readonly number[] =>
   corporatorsOf(ward).map((node) => story.run.decisions.find((decided) => decided.node === node)?.at ?? NaN);

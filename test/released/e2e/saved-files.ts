@@ -1,17 +1,16 @@
 /** Opens one sample of each format that the releases store. The samples never change; a later format adds its own. */
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { beforeAll, describe, expect, it } from "vitest";
+import { beforeAll, expect, it } from "vitest";
 import { folderOfSuite } from "../../support/folders.ts";
 import { run } from "../outputs/commands.ts";
 import { clientOf, labIn, workshopIn } from "../outputs/servers.ts";
 import { unpackSamples } from "../samples.ts";
-import { inTurn } from "../../support/turns.ts";
 import { program } from "../../support/program.ts";
 
-const releases = ["01e32498", "f1643c5e", "28cd3314", "509acf58", "4cf650b4", "f2ae0208"];
+export const releases = ["01e32498", "f1643c5e", "28cd3314", "509acf58", "4cf650b4", "f2ae0208"];
 
-describe.each(inTurn(releases))("files saved by release %s", (release) => {
+export function testSavedFiles(release: string): void {
   const place = { program, folder: folderOfSuite() };
   const isAtLeast = (first: string): boolean => releases.indexOf(release) >= releases.indexOf(first);
   const textOf = (file: string): string => readFileSync(join(place.folder, file), "utf8");
@@ -154,4 +153,4 @@ describe.each(inTurn(releases))("files saved by release %s", (release) => {
     const { view } = await instructor("GET room/evenings/0/board");
     expect(view).toMatchObject({ phase: "told", answered: 1, result: { run: { chosen: ["drains"] } } });
   });
-});
+}

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, posix } from "node:path";
 import { parseSync } from "oxc-parser";
-import { root } from "../../../dev/places.ts";
-import { entryFiles } from "../../support/source-of.ts";
+import { root } from "../../dev/places.ts";
+import { entryFiles } from "../support/source-of.ts";
 
 const known = new Map<string, readonly string[]>();
 
@@ -17,7 +17,7 @@ export function loadedBy(file: string): ReadonlySet<string> {
 }
 
 function importsOf(file: string): readonly string[] {
-  // The judge needs only the names of `paxoslab/core`. `affectedBy` accounts for that without following it.
+  // The judge needs only the names of `paxoslab/core`.
   if (file === "src/judge/core/public-core.ts") return [];
   if (!/\.(?:tsx?|m?js)$/.test(file) || !existsSync(join(root, file))) return [];
   const text = readFileSync(join(root, file), "utf8");

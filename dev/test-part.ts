@@ -1,15 +1,14 @@
 // npm run test:part -- PART
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { partsAndSuites } from "../../../dev/parts.ts";
-import { root } from "../../../dev/places.ts";
-import { runInstead } from "../../../src/platform/runtime/index.ts";
-import { runTests } from "./vitest.ts";
+import { partsAndSuites } from "./parts.ts";
+import { root } from "./places.ts";
+import { runInstead } from "../src/platform/runtime/index.ts";
 
 const [part = "", ...others] = process.argv.slice(2);
 if (!Object.hasOwn(partsAndSuites, part) || others.length > 0) {
-  console.error(
-    `Name one part, as in: npm run test:part -- engine\nThe parts are: ${Object.keys(partsAndSuites).join(", ")}.`,
+  process.stderr.write(
+    `Name one part, as in: npm run test:part -- engine\nThe parts are: ${Object.keys(partsAndSuites).join(", ")}.\n`,
   );
   process.exit(2);
 }
@@ -39,9 +38,18 @@ const commands = [
   // The web UI has other globals, and therefore its own configuration.
   ...(part === "lab" ? [checkTypes("src/lab/client")] : []),
 ];
-console.log(`Checking the types of ${part} …`);
+process.stdout.write(`Checking the types of ${part} …\n`);
 for (const args of commands) {
   const code = await runInstead(process.execPath, args);
   if (code !== 0) process.exit(code);
 }
-process.exitCode = await runTests({ parts: [part], tests: [] });
+// The exercises' own tests are beside the exercises.
+const tests = [`test/${part}/`, ...(part === "judge" ? ["exercises/"] : [])];
+process.exitCode = await runInstead(process.execPath, [
+  "dev/launch.js",
+  "vitest",
+  "run",
+  "--mode",
+  "all",
+  ...tests,
+]);

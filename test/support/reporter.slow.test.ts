@@ -13,7 +13,7 @@ function vitestOn(code: string, { pool = "forks", maxSilenceMs = 120_000 } = {})
       const { Reporter } = await import(${urlOf("reporter.ts")});
       export default { test: {
         globals: true, pool: "${pool}", testTimeout: 60_000,
-        setupFiles: [${pathOf("cost/meter.ts")}], reporters: [new Reporter(["test/sums/two.slow.test.js"], ${maxSilenceMs})],
+        setupFiles: [${pathOf("cost/meter.ts")}], reporters: [new Reporter(["test/sums/two.slow.test.ts"], ${maxSilenceMs})],
       } };`,
     "test/sums/one.test.js": code,
   });

@@ -227,7 +227,8 @@ describe("what a learner is told after an update", needs(whyNoHistory(...release
         ).toEqual([]);
         if (linked(/listings/).includes("listing")) listings.push(slug);
       }
-      expect(listings).toContain("05-multi-paxos");
+      // That lesson got its listing in f2ae0208.
+      expect(listings.includes("05-multi-paxos")).toBe(release !== "f2ae0208");
     },
   );
 

@@ -2,8 +2,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
+import { gameLevels } from "../../src/course/levels/catalogue.ts";
 import { solutions } from "../course/levels/solutions.ts";
-import { playOn } from "../lab/e2e/board.ts";
+import { playOn, playRounds } from "../lab/e2e/board.ts";
 import { RepairOnPage, rightCards } from "../lab/e2e/opening.ts";
 
 export type BrowserSample = Readonly<
@@ -34,6 +35,11 @@ export async function recordBrowser(page: Page, folder: string): Promise<void> {
     if (number !== "4") continue;
     await level.getByRole("button", { name: "Start again" }).click();
     await playOn(level, moves.slice(0, 2));
+  }
+  for (const { number, load } of gameLevels) {
+    await page.goto(new URL(`/#level-${number}`, page.url()).href);
+    await playRounds(page.getByRole("region", { name: `Level ${number}:` }), await load());
+    await page.getByRole("link", { name: new RegExp(`^${number} · .*✓ won`) }).waitFor();
   }
   await page.goto(new URL("/exercises/kv-server", page.url()).href);
   await page.getByRole("button", { name: /^Check/ }).click();

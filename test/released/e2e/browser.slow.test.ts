@@ -13,8 +13,8 @@ import { launchBrowser, whyNoBrowser } from "../../support/browser.ts";
 import { RepairOnPage } from "../../lab/e2e/opening.ts";
 import { program } from "../../support/program.ts";
 
-/** The length of the recorded win of each level, from level 1 on. */
-const wins = [4, 5, 4, 6, 7, 7, 5, 6, 5, 5, 6, 7, 4];
+/** The lengths of the recorded wins of levels 1 to 12. */
+const commonWins = [4, 5, 4, 6, 7, 7, 5, 6, 5, 5, 6, 7];
 
 /** A failing run opens at the step that its report marks: none at first, then the restart, and later the failing reply. */
 const openingSteps = { "28cd3314": 9, "509acf58": 6, "4cf650b4": 8, f2ae0208: 8 };
@@ -25,6 +25,9 @@ describe.each(["28cd3314", "509acf58", "4cf650b4", "f2ae0208"] as const)(
   needs(whyNoBrowser),
   (release) => {
     const folder = folderOfSuite();
+    // Since f2ae0208, levels 13 to 15 are played in rounds.
+    const hasRounds = release === "f2ae0208";
+    const wins = [...commonWins, ...(hasRounds ? [6, 5, 5] : [4])];
     let page: Page;
     const open = async (path: string) => page.goto(new URL(path, page.url()).href);
 
@@ -72,12 +75,19 @@ describe.each(["28cd3314", "509acf58", "4cf650b4", "f2ae0208"] as const)(
       expect(await ending.textContent()).toContain(`in ${wins[number - 1]} moves`);
     });
 
-    it("shows the win of level 13 on the sheet that has replaced its stage", async () => {
-      await open("/#level-13");
-      const level = page.getByRole("region", { name: "Level 13:" });
-      await level.getByText("The replicas disagree.").waitFor();
-      expect(await level.locator(".heading").textContent()).toContain("Four replicas, quorums of two");
-    });
+    if (hasRounds)
+      it.each([13, 14, 15])("shows the won last round of level %i", async (number) => {
+        await open(`/#level-${number}`);
+        const level = page.getByRole("region", { name: `Level ${number}:` });
+        await expect.poll(async () => level.locator(".triumph").count()).toBe(1);
+      });
+    else
+      it("shows the win of level 13 on the sheet that has replaced its stage", async () => {
+        await open("/#level-13");
+        const level = page.getByRole("region", { name: "Level 13:" });
+        await level.getByText("The replicas disagree.").waitFor();
+        expect(await level.locator(".heading").textContent()).toContain("Four replicas, quorums of two");
+      });
 
     it("continues the unfinished game of level 4 after its second move", async () => {
       await open("/#level-4");

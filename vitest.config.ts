@@ -45,7 +45,7 @@ const built = {
  * of a getter, which slows searches and simulations. In watch mode Vite must load them, to see changes.
  */
 const pureParts = process.argv.includes("run")
-  ? [new RegExp(`/src/(?:api(?!(?:/compat)?/study|/vitest)|${pureFolders.join("|")})/`)]
+  ? [new RegExp(`/src/(?:api(?!/study|/vitest)|${pureFolders.join("|")})/`)]
   : [];
 
 /** Projects say how a file is run, not when: test/support/kinds.ts decides that. */

@@ -1,5 +1,5 @@
 import { explorer, type Explorer, type Model } from "../src/engine/check/index.ts";
-import { exploreMessageSet } from "../src/api/deprecated/check.ts";
+import { exploreMessageSet } from "../test/support/fixtures/check.ts";
 import { naiveExplorer } from "../test/engine/check/naive.ts";
 import type { ProtocolTypes } from "../src/protocols/core/index.ts";
 import {

@@ -2,7 +2,7 @@ import { everyFault, randomFaults, unreliableNetwork, simulate } from "../src/en
 import { createRandom, majority, nodes, seconds } from "../src/protocols/core/index.ts";
 import { singleDecree, type SingleDecree } from "../src/protocols/single-decree/index.ts";
 import { singleDecreeSafety } from "../src/course/scenarios/index.ts";
-import { bmcMeeting, bmcSplit } from "../src/api/deprecated/scenarios/paxos/meeting.ts";
+import { bmcMeeting, bmcSplit } from "../test/support/fixtures/scenarios/paxos/meeting.ts";
 import { formatCount, formatSeconds, secondsFor } from "./measure.ts";
 
 interface Measured {

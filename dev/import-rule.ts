@@ -25,8 +25,6 @@ const exceptions: Readonly<Record<string, string>> = {
   "judge/{core,exercises}/**": "{course/scenarios/**,tools/verify/counterexample.ts}",
   // A notebook loads this on demand, because it needs the simulator, which would delay its first check.
   "judge/study/notebook-check.ts": "tools/verify/drawn-run.ts",
-  // No index should have to export a helper for the deprecated code.
-  "api/deprecated/**": "{protocols,engine,figures,course,tools/verify,experiments}/**",
   // It assembles a kernel for the browser from the inner parts of the real one.
   "lab/client/in-browser/**": "{node:*,kernel/**,platform/**}",
 };

@@ -3,13 +3,10 @@ import { cpSync, existsSync, globSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseSync } from "oxc-parser";
 import { build } from "./build.ts";
-import { formerEntries, root } from "./places.ts";
+import { root } from "./places.ts";
 
 /** The kernel finds some of its files by their paths while it runs, so all of them count as imported. */
-const entries = [
-  "dist/kernel/**/*.js",
-  ...Object.keys(formerEntries).filter((file) => file.includes("kernel")),
-];
+const entries = ["dist/kernel/**/*.js"];
 
 /** The package has only those modules of these folders that the others import. */
 const exclude = ["dist/kernel/{ipynb,commands}/**"];

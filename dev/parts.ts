@@ -57,7 +57,7 @@ export const parts: Readonly<Record<string, Part>> = {
   },
   cluster: { uses: ["judge"], folders: ["commands"] },
   grader: { uses: ["judge"], folders: ["commands"], pure: ["exam"] },
-  api: { uses: ["experiments", "judge"], pure: ["deprecated"] },
+  api: { uses: ["experiments", "judge"] },
   lab: {
     uses: ["grader", "api", "lessons"],
     folders: ["client", "server", "commands"],
@@ -99,5 +99,4 @@ export const isPure = (path: string): boolean => pureFolders.some((folder) => pa
  *
  * @param path relative to `src`, with forward slashes.
  */
-export const isComputation = (path: string): boolean =>
-  isPure(path) || /^api\/(?!(?:compat\/)?study)/.test(path);
+export const isComputation = (path: string): boolean => isPure(path) || /^api\/(?!study)/.test(path);

@@ -11,10 +11,3 @@ export interface Ports {
   readonly site: number;
   readonly token: string;
 }
-
-/** Files that the kernel specs, links and scripts of earlier versions start, and the files that have replaced them. */
-export const formerEntries: Readonly<Record<string, string>> = {
-  "dist/notebook/kernel/main.js": "dist/kernel/main.js",
-  "dist/programs/cli/bin.js": "dist/cli/bin.js",
-  "dist/programs/cli/kernel-bin.js": "dist/kernel/commands/kernel-bin.js",
-};

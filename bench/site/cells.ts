@@ -17,8 +17,8 @@ const goal = 0.7;
 /** What takes about a second: the modules that it needs, and an expression. */
 const works = {
   "1,000 simulated duels": [
-    `import { duels, retryWithRandomDelay } from "paxoslab/scenarios";`,
-    `duels(1_000, { proposers: 3, strategy: retryWithRandomDelay(2_000, 15_000), jitter: 0.2, untilTime: 1_000_000 })`,
+    `import { bmcDuel, retryWithDoublingDelay, withRandomDelays } from "paxoslab/scenarios";`,
+    `Array.from({ length: 1_000 }, (_, index) => bmcDuel.run({ trace: "off", seed: index + 1, proposers: 3, strategy: withRandomDelays(retryWithDoublingDelay(2_000, 15_000)), jitter: 0.2, untilTime: 1_000_000 }).summary)`,
   ],
   "a search of 370,000 states": [
     `import { separateRoles, verify } from "paxoslab/verify";`,

@@ -39,5 +39,3 @@ export type {
   TimeBounds,
   TimeState,
 } from "../protocols/core/index.ts";
-
-export * from "./compat/check.ts";

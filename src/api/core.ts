@@ -84,5 +84,3 @@ export {
 
 // Used by the course
 export type { StateMachine as Service } from "../protocols/core/index.ts";
-
-export * from "./compat/core.ts";

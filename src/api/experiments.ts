@@ -42,5 +42,3 @@ export {
 
 // Used by the course
 export { batchSize, viewChangeCost } from "../experiments/sweeps/index.ts";
-
-export * from "./compat/experiments.ts";

@@ -69,5 +69,3 @@ export {
   fastPaxosLabels,
   raftLogTerms,
 } from "../figures/index.ts";
-
-export * from "./compat/figures.ts";

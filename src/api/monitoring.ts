@@ -31,5 +31,3 @@ export {
 
 // Used by the course
 export { type LogRecord } from "../engine/monitoring/index.ts";
-
-export * from "./compat/monitoring.ts";

@@ -8,5 +8,3 @@ export {
   type OtherStep,
   type Turn,
 } from "../figures/player/index.ts";
-
-export * from "./compat/player.ts";

@@ -46,5 +46,3 @@ export {
 
 // Used by the course
 export { accountBook } from "../protocols/properties/index.ts";
-
-export * from "./compat/properties.ts";

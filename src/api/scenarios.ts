@@ -105,5 +105,3 @@ export {
 } from "../course/scenarios/index.ts";
 export { MultiPaxos, Paxos, paxosRun } from "../course/listings/index.ts";
 export { committee } from "../protocols/core/index.ts";
-
-export * from "./compat/scenarios.ts";

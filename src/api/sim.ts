@@ -69,5 +69,3 @@ export {
   type NodeFault,
   type Scheduled,
 } from "../protocols/core/index.ts";
-
-export * from "./compat/sim.ts";

@@ -11,5 +11,3 @@ export {
 
 // Used by the course
 export { ownLedger } from "../judge/study/index.ts";
-
-export * from "./compat/study.ts";

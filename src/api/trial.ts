@@ -1,4 +1,2 @@
 // Used by the course
 export { allRuns, playNight, trial, whoGoesOn, wrongStep } from "../course/trial/index.ts";
-
-export * from "./compat/trial.ts";

@@ -46,5 +46,3 @@ export {
 export { verifyInStages } from "../tools/verify/index.ts";
 export { shortLogModel } from "../protocols/multi-paxos/index.ts";
 export { duelModel, oneAcceptorModel, separateRoles } from "../protocols/single-decree/index.ts";
-
-export * from "./compat/verify.ts";

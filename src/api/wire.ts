@@ -1,4 +1,2 @@
 // Supported
 export { type Encoding, json, messagePack } from "../engine/wire/index.ts";
-
-export * from "./compat/wire.ts";

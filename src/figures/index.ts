@@ -1,5 +1,5 @@
 /** Figures of runs as plain data, and `show` to display them in any host. */
-export { type BlockTreeOptions, blockTree } from "./block-tree/index.ts";
+export { blockTree } from "./block-tree/index.ts";
 export { chamberFigure } from "./chamber/index.ts";
 export {
   type ExplorerData,
@@ -32,7 +32,6 @@ export {
   type SlotSpan,
   type Moment,
   type LogTerms,
-  paxosLogTerms,
   raftLogTerms,
 } from "./log/index.ts";
 export {
@@ -65,12 +64,12 @@ export {
 } from "./plotly/decision-curves.ts";
 export { commonMembers } from "./plotly/common-members.ts";
 export { type MessageChartOptions, messagesByKind } from "./plotly/messages-by-kind.ts";
-export { type AlarmTimelineOptions, alarmTimeline, latencyHistogram } from "./plotly/monitoring.ts";
+export { alarmTimeline, latencyHistogram } from "./plotly/monitoring.ts";
 export { type Scores, scoresChart, scoresTable } from "./plotly/scores.ts";
 export { type Span, type SpanMark, type SpansOptions, spanChart } from "./plotly/spans.ts";
 export { findHost, show, type ShowOptions, type Host } from "./show.ts";
 export { spaceTime, type SpaceTimeOptions } from "./space-time/index.ts";
-export { table, summary } from "./table.ts";
+export { table } from "./table.ts";
 export {
   shortened,
   defaultLabels,
@@ -88,9 +87,6 @@ export type {
   Situation,
   Ending,
   Move,
-  Sent,
-  Letter,
-  PlayerCard,
   Fact,
   BrokenRule,
   Debug,
@@ -107,7 +103,6 @@ export { allStyles } from "./all-styles.ts";
 export { style, themeInShadow } from "./styles.ts";
 export { judgedStyle, runsStyle, verdictStyle } from "./verdict-style.ts";
 export { drawSteps } from "./space-time/by-steps.ts";
-export type { SteppedRun } from "./space-time/step-layout.ts";
 export {
   applyChanges,
   childrenOf,
@@ -116,7 +111,7 @@ export {
   isSameTree,
   type Tree,
 } from "./playback/trees.ts";
-export { element, wrapText } from "./space-time/svg.ts";
+export { wrapText } from "./space-time/svg.ts";
 export { playbackHtml, playbackText } from "./playback/html.ts";
 export type { HistoryFault } from "./history/view.ts";
 export {

@@ -72,7 +72,7 @@ export class Graders {
     if (prepared.kind === "fault") return graded(verdictWithoutPoints(exercise, seed, prepared.fault));
     const { file } = exercise.port;
     const sandboxCode = { exercise: await exerciseScript(exercise), submission: prepared.script, file };
-    const { outside, hasFormerNames } = prepared;
+    const { outside } = prepared;
     const limits = { ...limitsOf(exercise, isolation.kind === "quickjs"), ...this.#options.limits };
     const request: JudgeRequest = {
       slug,
@@ -80,7 +80,6 @@ export class Graders {
       seed,
       sandboxCode,
       outside,
-      hasFormerNames,
       limits,
     };
     const first = await this.#judge(request);

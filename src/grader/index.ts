@@ -2,7 +2,7 @@
 export { comparedWith } from "./class/compare.ts";
 export { oneLine } from "../judge/core/index.ts";
 export { gradeClass, listStudents, type ClassOptions } from "./class/grade-class.ts";
-export { isMarked, marksOf, pointsText, pointsOf, problemOf, withoutUnsubmitted } from "./class/grades.ts";
+export { isMarked, marksOf, pointsText, pointsOf, withoutUnsubmitted } from "./class/grades.ts";
 export { problemsToReview } from "./class/review.ts";
 export { withDisplayNames } from "./class/members.ts";
 export { changedSince } from "./class/unjudged.ts";

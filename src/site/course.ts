@@ -12,7 +12,7 @@ import { Catalogue, type LessonFile } from "../lab/server/lessons/catalogue.ts";
 import { readSlides } from "../lab/server/lessons/slides.ts";
 import { isOfCourse, stubText } from "../judge/study/stubs.ts";
 import { isSolutionHidden, solutionText } from "../judge/study/reference-solutions.ts";
-import type { Exercise, Importable, Task } from "../lab/host/exercises.ts";
+import type { Importable, Task } from "../lab/host/exercises.ts";
 import { SiteError } from "./address.ts";
 import type { CoursePlan } from "./plan.ts";
 import type { StageSummary } from "../judge/study/ladder.ts";
@@ -34,7 +34,6 @@ export interface SiteLesson extends LessonFile {
 export interface SiteExercise
   extends
     Pick<CatalogueEntry, "slug" | "title" | "minutes" | "lesson" | "isProject" | "isExtra" | "ownWork">,
-    Pick<Exercise, "renamed">,
     Task {
   /** A phrase that describes what the learner implements. */
   readonly task: string;

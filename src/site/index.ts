@@ -184,19 +184,7 @@ function dataOf(
       ({ slug, hinglish }) => [`notebooks/${slug}.hinglish.json`, JSON.stringify([...hinglish])] as const,
     ),
     ...exercises.flatMap(
-      ({
-        slug,
-        introduction,
-        contract,
-        hints,
-        hinglish,
-        stages,
-        renamed,
-        importable,
-        stub,
-        reference,
-        judge,
-      }) => [
+      ({ slug, introduction, contract, hints, hinglish, stages, importable, stub, reference, judge }) => [
         [
           `exercises/${slug}/exercise.json`,
           JSON.stringify({
@@ -205,7 +193,6 @@ function dataOf(
             hints,
             hinglish,
             stages,
-            renamed,
             importable,
             isReferenceHidden: reference === null,
           }),

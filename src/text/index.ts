@@ -5,3 +5,4 @@ export { escapeHtml, escapeMarkdown, escapeRegExp, escapeXml, shellArgument } fr
 export { isRecord } from "./record.ts";
 export { frameLocations } from "./stack-trace.ts";
 export { truncate, truncateToFit } from "./truncate.ts";
+export { isOwnSpecifier, missingEntryPoint, upgradeHint, withUpgradeHint } from "./upgrade-hint.ts";

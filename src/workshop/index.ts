@@ -54,7 +54,7 @@ export interface Workshop {
   close(): Promise<void>;
 }
 
-export const defaultPort = 8270;
+const defaultPort = 8270;
 const defaultName = "Paxos Lab workshop";
 
 /** Starts the server. @throws LabStartError, SiteError or RangeError with a message for the instructor. */

@@ -4,14 +4,11 @@ import { dirname, join } from "node:path";
 import ts from "typescript-6";
 import { entryFiles } from "../support/source-of.ts";
 
-export const headings = ["Supported", "Used by the course", "Deprecated", "Internal"] as const;
+export const headings = ["Supported", "Used by the course"] as const;
 
 export interface Listed {
   readonly name: string;
   readonly heading: string;
-  /** The text of the doc comment before the name, or the empty string. */
-  readonly tag: string;
-  readonly path: string;
 }
 
 function listedIn(path: string): readonly Listed[] {
@@ -34,8 +31,6 @@ function listedIn(path: string): readonly Listed[] {
     return statement.exportClause.elements.map((element) => ({
       name: element.name.text,
       heading,
-      tag: /\/\*\* (.*) \*\//.exec(element.getFullText(file))?.[1] ?? "",
-      path,
     }));
   });
 }
@@ -46,5 +41,4 @@ export const listed: ReadonlyMap<string, readonly Listed[]> = new Map(
 );
 
 /** Whether an entry point only repeats the names of others. */
-export const isRepeat = (specifier: string): boolean =>
-  /^paxoslab(?:$|\/protocols\/(?:core|properties|raft\/))/.test(specifier);
+export const isRepeat = (specifier: string): boolean => specifier === "paxoslab";

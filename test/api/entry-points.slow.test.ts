@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from "node:fs";
-import { join, sep } from "node:path";
+import { join } from "node:path";
 import ts from "typescript-6";
 import { describe, expect, it } from "vitest";
 import { readNotebook } from "../../src/kernel/ipynb/index.ts";
@@ -15,21 +15,10 @@ const label = ({ specifier, name }: { specifier: string; name: string }): string
 const filesMatching = (...patterns: string[]): string[] =>
   globSync(patterns, { cwd: root }).map((file) => join(root, file));
 
-const isInCompat = (path: string): boolean => path.startsWith(join(root, "src/api/compat", sep));
-
 describe("entry points", () => {
-  it("are exactly the files of src/api outside compat and deprecated", () => {
-    const files = filesMatching("src/api/*.ts", "src/api/!(compat|deprecated)/**/*.ts");
+  it("are exactly the files of src/api", () => {
+    const files = filesMatching("src/api/**/*.ts");
     expect([...entryFiles.values()].toSorted()).toEqual(files.toSorted());
-  });
-
-  it("keep their deprecated and internal names, and no others, in src/api/compat with a matching tag", () => {
-    const misplaced = exported.filter(({ heading, tag, path }) =>
-      heading === "Deprecated" || heading === "Internal"
-        ? !isInCompat(path) || !tag.startsWith(`@${heading.toLowerCase()}`)
-        : isInCompat(path) || tag !== "",
-    );
-    expect(misplaced.map(label)).toEqual([]);
   });
 
   it.each([...listed.keys()])("%s has at run time exactly the values that it declares", async (specifier) => {
@@ -41,16 +30,9 @@ describe("entry points", () => {
     expect(present.map(([name]) => name).toSorted()).toEqual(declared.map(([name]) => name).toSorted());
   });
 
-  it.each([
-    ["paxoslab", ["core", "properties", "sim"]],
-    ["paxoslab/protocols/core", ["core"]],
-    ["paxoslab/protocols/properties", ["properties"]],
-  ])("%s repeats %j", (specifier, parts) => {
-    const lines = (one: string): string[] =>
-      listed.get(one)!.map(({ name, heading }) => `${name}: ${heading}`);
-    expect(lines(specifier).toSorted()).toEqual(
-      parts.flatMap((part) => lines(`paxoslab/${part}`)).toSorted(),
-    );
+  it("paxoslab repeats core, properties and sim", () => {
+    const parts = ["core", "properties", "sim"].flatMap((part) => listed.get(`paxoslab/${part}`)!);
+    expect(listed.get("paxoslab")).toEqual(parts);
   });
 
   it("are the only index files that use `export *`", () => {
@@ -103,54 +85,6 @@ describe("the supported API", () => {
     );
     expect(problems).toEqual([]);
   });
-
-  it.each([
-    ["core", "StateMachine", "Service"],
-    ["core", "ProtocolTypes", "Vocabulary"],
-    ["core", "formatData", "inWords"],
-    ["check", "isQuiescent", "isAtRest"],
-    ["sim", "describeTrace", "tell"],
-    ["sim", "describeViolation", "problemIn"],
-    ["sim", "assertNoViolation", "requireHeld"],
-    ["sim", "reliableNetwork", "calmNetwork"],
-    ["sim", "unreliableNetwork", "stormyNetwork"],
-    ["experiments", "runSweep", "sweepHere"],
-    ["protocols/single-decree", "PersistentState", "Durable"],
-    ["protocols/multi-paxos", "PersistentState", "Durable"],
-    ["protocols/multi-paxos", "defaultRules", "soundRules"],
-    ["protocols/raft", "PersistentState", "Durable"],
-    ["protocols/raft", "defaultRules", "soundRules"],
-  ])("in paxoslab/%s, %s is the same declaration as %s", (entry, standard, released) => {
-    const [one, other] = [standard, released].map((name) => symbolOf(`paxoslab/${entry}`, name));
-    expect(one!.declarations).not.toHaveLength(0);
-    expect(one === other).toBe(true);
-  });
-});
-
-describe("deprecated names", () => {
-  const deprecated = exported.filter(({ heading }) => heading === "Deprecated").map(label);
-
-  it("are struck through in an editor, and no other name is", () => {
-    const lines = exported.map(
-      ({ specifier, name }, nth) => `import { ${name} as name${nth} } from "${specifier}";`,
-    );
-    const { service, path } = serviceFor(lines.join("\n"));
-    const marked = service
-      .getSuggestionDiagnostics(path)
-      .filter(({ reportsDeprecated }) => reportsDeprecated)
-      .map(({ file, start }) => label(exported[file.getLineAndCharacterOfPosition(start).line]!));
-    expect(new Set(marked)).toEqual(new Set(deprecated));
-  });
-
-  it("each name a replacement that is neither deprecated nor internal, or say that there is none", () => {
-    const current = new Set(exported.filter(({ path }) => !isInCompat(path)).map(label));
-    const stranded = exported.filter(({ heading, tag, specifier }) => {
-      if (tag === "@deprecated No supported replacement.") return false;
-      const [, name = "", from = specifier] = /^@deprecated Use `(\w+)`(?: from `(.+)`)?\.$/.exec(tag) ?? [];
-      return heading === "Deprecated" && !current.has(label({ specifier: from, name }));
-    });
-    expect(stranded.map((one) => `${label(one)}: ${one.tag}`)).toEqual([]);
-  });
 });
 
 /** The labels of the names that a file imports from the package, directly or through a namespace. */
@@ -167,25 +101,15 @@ async function importsOf(file: string): Promise<readonly string[]> {
   });
 }
 
-describe("lessons, exercises, solutions and the manual", () => {
+it("the package exports exactly the names that the reference lists, or that a lesson, an exercise or the manual imports", async () => {
   const files = filesMatching("notebooks/*.ipynb", "README.md", "{docs,exercises,solutions}/**/*.{md,ts,js}");
-  const importedBy = async (some: readonly string[]): Promise<typeof exported> => {
-    const labels = new Set((await Promise.all(some.map(importsOf))).flat());
-    return exported.filter((one) => labels.has(label(one)));
-  };
-
-  it("import no deprecated or internal name, except in an exercise's tests", async () => {
-    const imported = await importedBy(files.filter((file) => !file.endsWith(".test.ts")));
-    expect(imported.map(label)).toContain("paxoslab/figures show");
-    expect(imported.filter(({ path }) => isInCompat(path)).map(label)).toEqual([]);
-  });
-
-  it('import every name that is listed under "Used by the course"', async () => {
-    const used = new Set((await importedBy(files)).map(({ specifier, name }) => symbolOf(specifier, name)));
-    const unused = exported.filter(
-      ({ heading, specifier, name }) =>
-        heading === "Used by the course" && !used.has(symbolOf(specifier, name)),
-    );
-    expect(unused.map(label)).toEqual([]);
+  const imported = (await Promise.all(files.map(importsOf))).flat();
+  const shown = new Set([...imported, ...supported.map(label)]);
+  const all = new Set(exported.map(label));
+  const unshown = exported.filter((one) => !isRepeat(one.specifier) && !shown.has(label(one)));
+  expect(imported).toContain("paxoslab/figures show");
+  expect({ unshown: unshown.map(label), missing: [...shown.difference(all)] }).toEqual({
+    unshown: [],
+    missing: [],
   });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { allStyles, chamberFigure, spaceTime, voteSheet } from "../../src/figures/index.ts";
-import { scatteredVotes } from "../../src/api/deprecated/scenarios/paxos/scripted-runs.ts";
+import { scatteredVotes } from "../support/fixtures/scenarios/paxos/scripted-runs.ts";
 
 const { trace } = scatteredVotes();
 

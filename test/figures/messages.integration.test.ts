@@ -2,11 +2,8 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { flightsOf, messagesOf } from "../../src/figures/messages.ts";
 import { fastPaxosLabels, paxosRoles, spaceTime } from "../../src/figures/index.ts";
-import { multiPaxosLabels } from "../../src/api/deprecated/figures/labels.ts";
 import { contention } from "../../src/course/scenarios/index.ts";
-import { bmcPayday } from "../../src/api/deprecated/scenarios/multi-paxos/payments.ts";
 import { traceOf, traces } from "./support/trace-builder.ts";
-import { texts } from "./support/svg.ts";
 import { always } from "../support/always.ts";
 
 it("flightsOf returns one flight per delivery, per drop and per message still in flight", () => {
@@ -57,12 +54,4 @@ it("paxosRoles covers every kind of message in a Fast Paxos run", () => {
   const kinds = new Set(trace.events.flatMap((event) => (event.kind === "send" ? [event.message.kind] : [])));
   expect([...kinds].filter((kind) => !(kind in paxosRoles))).toEqual([]);
   expect(spaceTime(trace, { ...fastPaxosLabels }).svg).toContain("2a (1) any");
-});
-
-it("multiPaxosLabels shows slot numbers and omits heartbeats", () => {
-  const { trace } = bmcPayday.run({ payments: 2 });
-  const { svg } = spaceTime(trace, { ...multiPaxosLabels, messageLabels: true });
-  const labels = texts(svg, "label");
-  expect(labels).toContain("applies 0");
-  expect(labels.some((label) => label.startsWith("heartbeat"))).toBe(false);
 });

@@ -9,10 +9,9 @@ import {
   spaceTime,
   type Figure,
 } from "../../src/figures/index.ts";
-import { ballotLadder } from "../../src/api/deprecated/figures/ballot-ladder.ts";
 import { textWidth } from "../../src/figures/space-time/svg.ts";
 import { twoBranches, wardLogView, wardOf } from "../../src/course/scenarios/index.ts";
-import { bmcCutOff, cutOffMoments } from "../../src/api/deprecated/scenarios/multi-paxos/payments.ts";
+import { bmcCutOff, cutOffMoments } from "../support/fixtures/scenarios/multi-paxos/payments.ts";
 import { calm, corporation, troubled } from "./support/runs.ts";
 import { texts } from "./support/svg.ts";
 
@@ -33,11 +32,6 @@ const figures: Readonly<Record<string, () => Figure>> = {
       { client: 0, operation: "withdraw 300 from the fund", invokedAt: 0, returnedAt: 80, result: "paid" },
       { client: 1, operation: "balance of the fund", invokedAt: 70, returnedAt: null },
     ]),
-  "a ladder of ballots": () =>
-    ballotLadder(
-      ["Bandra", "Kurla", "Andheri"],
-      [{ by: "Bandra", wants: "drains", answers: ["Bandra", "Kurla"] }],
-    ),
   "a tree of blocks": () => blockTree(twoBranches.run().run),
 };
 

@@ -16,7 +16,7 @@ export const unusual: readonly (HandedIn & { readonly points: number })[] = [
   acceptor(
     "imports a helper that a lesson shows",
     13,
-    atLoad('import { inWords } from "paxoslab/core";\nconsole.log(inWords({ kind: "promise" }));'),
+    atLoad('import { formatData } from "paxoslab/core";\nconsole.log(formatData({ kind: "promise" }));'),
   ),
   acceptor(
     "passes on the role of the package",

@@ -1,5 +1,6 @@
 import type * as MultiPaxos from "paxoslab/protocols/multi-paxos";
-import { keepBook, openFund, pay } from "paxoslab/scenarios";
+import { openFund, pay } from "paxoslab/scenarios";
+import { keepBook } from "../support/fixtures/scenarios/multi-paxos/ward-log.ts";
 import { expect, test } from "vitest";
 import type { Goal } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";

@@ -1,4 +1,4 @@
-import { multiPaxosPhrases } from "paxoslab/protocols/multi-paxos";
+import { multiPaxosPhrases } from "../../src/protocols/multi-paxos/phrases.ts";
 import { resultText, shortLogModel, verify } from "paxoslab/verify";
 import { expect, test } from "vitest";
 import { safe, safeAnd } from "./support/goals.ts";

@@ -1,5 +1,6 @@
 import { milliseconds, nodes } from "paxoslab/core";
-import { fastPaxos, fastPaxosQuorums, leastFast, type FastPaxos } from "paxoslab/protocols/fast-paxos";
+import { fastPaxos, fastPaxosQuorums, type FastPaxos } from "paxoslab/protocols/fast-paxos";
+import { leastFast } from "../../src/protocols/fast-paxos/quorums.ts";
 import { crash, steadyNetwork } from "paxoslab/scenarios";
 import { at, simulate } from "paxoslab/sim";
 import { expect, test } from "vitest";

@@ -1,5 +1,6 @@
 import { pbftSheet } from "paxoslab/levels";
-import { liarsTable, twoBlocks } from "paxoslab/scenarios";
+import { liarsTable } from "../support/fixtures/scenarios/quorums.ts";
+import { twoBlocks } from "../support/fixtures/scenarios/byzantine/lying-paxos.ts";
 import type * as Core from "paxoslab/core";
 import type * as Sim from "paxoslab/sim";
 import { expect, test } from "vitest";

@@ -1,5 +1,5 @@
-import { chainRules, lockedAlone, type ChainChoices } from "paxoslab/scenarios";
-import type * as Scenarios from "paxoslab/scenarios";
+import { lockedAlone } from "../support/fixtures/scenarios/byzantine/locked-alone.ts";
+import { chainRules, type ChainChoices } from "../../src/course/scenarios/byzantine/branches.ts";
 import { expect, test } from "vitest";
 import { safe } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
@@ -56,7 +56,9 @@ test("with two certificates, Bandra's late vote gives Kurla the next hidden lock
 
 test("two certificates are enough for safety", async () => {
   const verdict = await read(async ({ forkingLeaderModel, verifyInStages }, { load }) => {
-    const scenarios = await load<typeof Scenarios>("paxoslab/scenarios");
+    const scenarios = await load<{ chainRules: typeof chainRules }>(
+      "../dist/course/scenarios/byzantine/branches.js",
+    );
     const rules = scenarios.chainRules({
       locks: ({ b2 }) => b2,
       commits: ({ b2, b1 }) => (b1?.view === b2.view - 1 ? b1 : null),

@@ -1,4 +1,4 @@
-import { quorumSizesTable } from "paxoslab/scenarios";
+import { quorumSizesTable } from "../support/fixtures/scenarios/quorums.ts";
 import { expect, test } from "vitest";
 import { safe, safeAnd } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";

@@ -1,5 +1,5 @@
 import { hasty } from "paxoslab/scenarios";
-import { cases } from "paxoslab/trial";
+import { cases } from "../../src/course/trial/system-design/cases.ts";
 import { expect, test } from "vitest";
 import { loadExercise } from "../../src/judge/core/catalogue.ts";
 import { replicatedStore, answerDeadline } from "../../src/tools/projects/index.ts";

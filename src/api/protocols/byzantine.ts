@@ -13,5 +13,3 @@ export {
 
 // Used by the course
 export { digestOf } from "../../protocols/byzantine/index.ts";
-
-export * from "../compat/protocols/byzantine.ts";

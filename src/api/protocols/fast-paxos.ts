@@ -32,5 +32,3 @@ export {
 
 // Used by the course
 export { fastFlexible, uncheckedSizes } from "../../protocols/fast-paxos/index.ts";
-
-export * from "../compat/protocols/fast-paxos.ts";

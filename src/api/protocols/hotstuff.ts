@@ -34,5 +34,3 @@ export {
 
 // Used by the course
 export { forkingLeaderModel } from "../../protocols/hotstuff/index.ts";
-
-export * from "../compat/protocols/hotstuff.ts";

@@ -1,4 +1,2 @@
 // Used by the course
 export type { Campaign, Disk, Memory, Recovered } from "../../protocols/joined-log/index.ts";
-
-export * from "../compat/protocols/joined-log.ts";

@@ -1,4 +1,2 @@
 // Used by the course
 export { type Command, leaderlessLog } from "../../protocols/leaderless-log/index.ts";
-
-export * from "../compat/protocols/leaderless-log.ts";

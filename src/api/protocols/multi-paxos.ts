@@ -53,5 +53,3 @@ export {
 
 // Used by the course
 export { blank, commandsIn, logEventIn, logOnDisk, noOp } from "../../protocols/multi-paxos/index.ts";
-
-export * from "../compat/protocols/multi-paxos.ts";

@@ -15,5 +15,3 @@ export {
   type Tally,
   type Verdict,
 } from "../../protocols/paxos-commit/index.ts";
-
-export * from "../compat/protocols/paxos-commit.ts";

@@ -39,5 +39,3 @@ export {
 
 // Used by the course
 export { faultyPrimaryModel, soundRules } from "../../protocols/pbft/index.ts";
-
-export * from "../compat/protocols/pbft.ts";

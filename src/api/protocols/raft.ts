@@ -63,5 +63,3 @@ export {
   logOnDisk,
   withForcedMembers,
 } from "../../protocols/raft/index.ts";
-
-export * from "../compat/protocols/raft.ts";

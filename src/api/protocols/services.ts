@@ -3,5 +3,3 @@ export { type KeyValueCommand, type KeyValueState, keyValueStore } from "../../p
 
 // Used by the course
 export { wardLedger } from "../../protocols/services/index.ts";
-
-export * from "../compat/protocols/services.ts";

@@ -39,5 +39,3 @@ export {
   singleDecreeMonitoring,
   singleDecreeSafety,
 } from "../../protocols/single-decree/index.ts";
-
-export * from "../compat/protocols/single-decree.ts";

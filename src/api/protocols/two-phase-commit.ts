@@ -9,5 +9,3 @@ export {
   type TwoPhaseCommit,
   type TwoPhaseCommitOptions,
 } from "../../protocols/two-phase-commit/index.ts";
-
-export * from "../compat/protocols/two-phase-commit.ts";

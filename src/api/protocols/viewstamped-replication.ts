@@ -32,5 +32,3 @@ export {
   viewstampedReplication,
   type ViewstampedReplication,
 } from "../../protocols/viewstamped-replication/index.ts";
-
-export * from "../compat/protocols/viewstamped-replication.ts";

@@ -35,5 +35,3 @@ export {
   type Zab,
   type Zxid,
 } from "../../protocols/zab/index.ts";
-
-export * from "../compat/protocols/zab.ts";

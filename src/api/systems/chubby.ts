@@ -7,5 +7,3 @@ export {
   sleepingHolder,
   sleepingHolderViews,
 } from "../../course/systems/chubby/index.ts";
-
-export * from "../compat/systems/chubby.ts";

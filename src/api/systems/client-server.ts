@@ -1,4 +1,2 @@
 // Used by the course
 export { withoutTimers } from "../../course/systems/client-server/index.ts";
-
-export * from "../compat/systems/client-server.ts";

@@ -1,4 +1,2 @@
 // Used by the course
 export { quorumLost, quorumLostBars, staleList } from "../../course/systems/etcd/index.ts";
-
-export * from "../compat/systems/etcd.ts";

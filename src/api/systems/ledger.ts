@@ -5,5 +5,3 @@ export {
   phoneCall,
   timestampBars,
 } from "../../course/systems/ledger/index.ts";
-
-export * from "../compat/systems/ledger.ts";

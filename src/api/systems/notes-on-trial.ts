@@ -6,5 +6,3 @@ export {
   secondVoteScene,
   soundPaxosRules,
 } from "../../course/systems/notes-on-trial/index.ts";
-
-export * from "../compat/systems/notes-on-trial.ts";

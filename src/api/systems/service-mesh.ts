@@ -1,4 +1,2 @@
 // Used by the course
 export { controlPlaneOutage } from "../../course/systems/service-mesh/index.ts";
-
-export * from "../compat/systems/service-mesh.ts";

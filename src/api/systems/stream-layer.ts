@@ -1,4 +1,2 @@
 // Used by the course
 export { managersFail, twoOfThreeScene } from "../../course/systems/stream-layer/index.ts";
-
-export * from "../compat/systems/stream-layer.ts";

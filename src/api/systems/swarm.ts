@@ -1,4 +1,2 @@
 // Used by the course
 export { splitWorker, splitWorkerBars } from "../../course/systems/swarm/index.ts";
-
-export * from "../compat/systems/swarm.ts";

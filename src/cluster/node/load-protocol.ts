@@ -189,8 +189,8 @@ async function loadSolutions(folder: string): Promise<Solutions> {
       }),
       ...(modules.has("leader") && {
         leader: {
-          agenda: functionOf("leader", "valuesToPropose"),
-          asksFrom: functionOf("leader", "firstSlotToPrepare"),
+          valuesToPropose: functionOf("leader", "valuesToPropose"),
+          firstSlotToPrepare: functionOf("leader", "firstSlotToPrepare"),
           reports: functionOf("leader", "reports"),
         } as LeaderPart,
       }),

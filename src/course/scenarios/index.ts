@@ -68,7 +68,6 @@ export {
   type ProtocolEntry,
   type CommonTiming,
 } from "./comparison/compared-protocols.ts";
-export type { CloserLook, DiskLens } from "./comparison/inspect-log.ts";
 export { randomOutage, type FaultSchedule, type ScheduledFault } from "./comparison/schedule.ts";
 export type { FaultEffect, TrialOptions, TrialReport } from "./comparison/trial.ts";
 export {

@@ -1,19 +1,12 @@
 export { explore, explorer } from "./explorer.ts";
 export { racingExplorer } from "./race.ts";
 export { guardedProtocol } from "./step.ts";
-export {
-  type MessageSetStep,
-  type MessageSetReport,
-  type MessageSetExplorer,
-  messageSetExplorer,
-} from "./message-set.ts";
+export { type MessageSetReport, messageSetExplorer } from "./message-set.ts";
 export {
   type Model,
-  type NetworkModel,
   type CrashModel,
   type Sometimes,
   type Eventually,
-  type Constraint,
   type Symmetry,
   namesOf,
   faultsOf,
@@ -35,7 +28,7 @@ export {
   vacuous,
   withWitnesses,
 } from "./report.ts";
-export { typicalRuns, type StepCount, type TypicalRuns } from "./walk/typical-runs.ts";
+export { typicalRuns, type StepCount } from "./walk/typical-runs.ts";
 export { Confirmer } from "./walk/confirm.ts";
 export { Walks, type WalkReport } from "./walk/walks.ts";
 export { SecondOpinion } from "./second-opinion/index.ts";
@@ -51,7 +44,7 @@ export {
 export { unmetIn } from "./reference/endless-run.ts";
 export type { SavedSearch } from "./engine/saved-format.ts";
 export { ChangedModelError } from "./engine/saved-search.ts";
-export type { WorkerPool, HelperMessage, Post } from "./engine/core.ts";
+export type { WorkerPool, Post } from "./engine/core.ts";
 export { waitingProblem, type Broken } from "./observe.ts";
 export { enabledActions, isQuiescent, isWithin, successors } from "./reference/actions.ts";
 export { guardedModel, type GuardedModel, type GuardedProperty } from "./guards.ts";

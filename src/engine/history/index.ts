@@ -2,7 +2,6 @@ export { unwrittenValue, withInitial, withUnknownInitial } from "./initial.ts";
 export { type RecordedHistory, isLog } from "./jepsen.ts";
 export {
   HistoryError,
-  objectNames,
   specificationOf,
   type AnyCall,
   type AnySpecification,

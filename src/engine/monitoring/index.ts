@@ -1,13 +1,6 @@
-export {
-  type Alarm,
-  type ObservationPeriod,
-  type AlarmReport,
-  type AlarmOptions,
-  alarmsOf,
-  AlarmMonitor,
-} from "./alarms.ts";
-export { type RuleScore, type Detection, scoreRule } from "./rule-scores.ts";
-export { DurationHistogram, type Distribution, type Bucket, distributionOf } from "./histogram.ts";
+export { type Alarm, type ObservationPeriod, type AlarmReport, alarmsOf, AlarmMonitor } from "./alarms.ts";
+export { type RuleScore, scoreRule } from "./rule-scores.ts";
+export { type Distribution, type Bucket, distributionOf } from "./histogram.ts";
 export type { MonitoringLens, Proposal, Refusal, Vote } from "./lens.ts";
 export { levels, type Level, type LogRecord, type LogOptions, logRecords, logLines } from "./log.ts";
 export {
@@ -26,10 +19,7 @@ export {
   quorumDistance,
   shareResponsive,
   type ActualBreach,
-  type AlarmRule,
   type Breaches,
-  type DistanceOptions,
-  type QuorumDistance,
   type RuleBreach,
   type TimedBreach,
 } from "./rules.ts";

@@ -9,5 +9,5 @@ export { alone, messageStorm, type Period, type Round, type Schedule } from "./s
 export { passesUnguarded, randomSchedules, shrinkRandomSchedule, trySchedule } from "./search.ts";
 export { scriptOf } from "./script.ts";
 export { shrinkSchedule } from "./shrink.ts";
-export type { ModelReferee, System, Workload } from "./system.ts";
+export type { ModelReferee, System } from "./system.ts";
 export type { Problem } from "./world.ts";

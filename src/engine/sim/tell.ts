@@ -251,6 +251,6 @@ const dropCauses: Record<Extract<FaultEvent, { kind: "drop" }>["why"], string> =
 };
 
 /** Avoids "timeout timer". */
-export const timerName = (timer: string): string => (/\btime(out|r)$/.test(timer) ? timer : `${timer} timer`);
+const timerName = (timer: string): string => (/\btime(out|r)$/.test(timer) ? timer : `${timer} timer`);
 
 const possessive = (name: string): string => (name.endsWith("s") ? `${name}’` : `${name}’s`);

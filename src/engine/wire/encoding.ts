@@ -34,13 +34,13 @@ function flattened(data: unknown): unknown {
 }
 
 /** Each packet starts with its length. */
-export const lengthPrefix = 4;
+const lengthPrefix = 4;
 
 /** An IPv4 header without options (RFC 791, section 3.1) and a TCP header without options (RFC 9293, section 3.1). */
-export const headers = 20 + 20;
+const headers = 20 + 20;
 
 /** The TCP payload that fits into an Ethernet frame of 1,500 bytes (RFC 894). */
-export const segmentSize = 1_500 - headers;
+const segmentSize = 1_500 - headers;
 
 /**
  * The bytes of a packet on the wire, in as many TCP segments as it needs; the last is sent without delay.

@@ -1,18 +1,6 @@
-export {
-  type Encoding,
-  json,
-  messagePack,
-  lengthPrefix,
-  headers,
-  segmentSize,
-  framed,
-  type Compression,
-  type Compressor,
-  compressor,
-} from "./encoding.ts";
+export { type Encoding, json, messagePack, framed, type Compression, compressor } from "./encoding.ts";
 export {
   recordHeader,
-  type JournalOptions,
   journalBytes,
   diskBytes,
   type DiskReading,
@@ -21,11 +9,4 @@ export {
   deltaBetween,
   withDelta,
 } from "./journal.ts";
-export {
-  type WireOptions,
-  type Traffic,
-  type LinkTraffic,
-  type KindTraffic,
-  type WireReading,
-  WireMeter,
-} from "./meter.ts";
+export { type WireOptions, type WireReading, WireMeter } from "./meter.ts";

@@ -21,8 +21,6 @@ export const recordHeader = 4 + 4;
 export interface JournalOptions {
   /** Default: {@link messagePack}. */
   readonly encoding?: Encoding;
-  /** Fields that are written completely when anything in them changes. Default: `snapshot`. */
-  readonly wholeFields?: readonly string[];
 }
 
 /**
@@ -30,8 +28,8 @@ export interface JournalOptions {
  * the same. `before` is null for an empty disk.
  */
 export function journalBytes(before: unknown, after: unknown, options: JournalOptions = {}): number {
-  const { encoding = messagePack, wholeFields = ["snapshot"] } = options;
-  const change = changeBetween(before, after, wholeFields);
+  const { encoding = messagePack } = options;
+  const change = changeBetween(before, after);
   return change === null ? 0 : recordHeader + encoding.encode(change.to).length;
 }
 
@@ -40,19 +38,15 @@ export function diskBytes(disk: unknown, { encoding = messagePack }: JournalOpti
   return recordHeader + encoding.encode(disk).length;
 }
 
-/** The difference between the two; null if they are the same. */
-function changeBetween(
-  before: unknown,
-  after: unknown,
-  whole: readonly string[],
-): { readonly to: unknown } | null {
+/** The difference between the two, in which a changed snapshot appears whole; null if they are the same. */
+function changeBetween(before: unknown, after: unknown): { readonly to: unknown } | null {
   if (before === after) return null;
   if (!isRecord(before) || !isRecord(after)) return { to: after };
   if (isSparseArray(before) && isSparseArray(after))
     return { to: entriesOf(sparseDifference(before, after)) };
   const changes = Object.keys(after).flatMap((field) => {
-    const isWhole = whole.includes(field) && before[field] !== after[field];
-    const change = isWhole ? { to: after[field] } : changeBetween(before[field], after[field], whole);
+    const isWhole = field === "snapshot" && before[field] !== after[field];
+    const change = isWhole ? { to: after[field] } : changeBetween(before[field], after[field]);
     return change === null ? [] : [[field, change.to]];
   });
   return changes.length === 0 ? null : { to: Object.fromEntries(changes) };

@@ -21,23 +21,16 @@ import viewChangeCost from "./view-change-cost.ts";
 import wireBytes from "./wire-bytes.ts";
 
 export {
-  alarmSignals,
   alarms,
   availability,
   batchSize,
-  byzantineCost,
-  collisions,
-  diskBytes,
   duel,
   fastOrClassic,
-  flexibleQuorums,
   leaderCrash,
   pipelineWindow,
   quorumLatency,
   reads,
   reconfiguration,
-  relatives,
-  stickiness,
   thrifty,
   viewChangeCost,
   wireBytes,

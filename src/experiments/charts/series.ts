@@ -44,7 +44,7 @@ export function seriesOf(
 }
 
 /** The name of the series that a point belongs to. */
-export function seriesNames(
+function seriesNames(
   { parameters }: Sweep,
   x: string,
   formatEstimate: (name: string, value: Value) => string,
@@ -135,7 +135,7 @@ function isNotable<T extends { readonly estimate: Estimate }>(point: T, all: rea
 }
 
 /** `12.3 [11.8, 12.9]`: the estimate with its interval, if there were enough runs to compute one. */
-export function formatEstimate({ value, low, high }: Estimate): string {
+function formatEstimate({ value, low, high }: Estimate): string {
   if (low === null && high === null) return short(value);
   return `${short(value)} [${short(low)}, ${short(high)}]`;
 }

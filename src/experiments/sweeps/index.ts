@@ -1,22 +1,15 @@
 export {
   catalogue,
-  alarmSignals,
   alarms,
   availability,
   batchSize,
-  byzantineCost,
-  collisions,
-  diskBytes,
   duel,
   fastOrClassic,
-  flexibleQuorums,
   leaderCrash,
   pipelineWindow,
   quorumLatency,
   reads,
   reconfiguration,
-  relatives,
-  stickiness,
   thrifty,
   viewChangeCost,
   wireBytes,
@@ -64,12 +57,4 @@ export {
   measureRun,
 } from "./plan.ts";
 export type { Estimate, MeasureSummary, PointSummary } from "../statistics/summary.ts";
-export {
-  meanOf,
-  type Code,
-  type Sweep,
-  type SweepProgress,
-  sweepHere,
-  sweepStepwise,
-  sweepOf,
-} from "./sweep.ts";
+export { meanOf, type Code, type Sweep, sweepHere, sweepStepwise, sweepOf } from "./sweep.ts";

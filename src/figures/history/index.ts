@@ -26,7 +26,7 @@ export function historyTimeline<Operation, Result>(
   );
 }
 
-export type { HistoryFault, HistoryOptions } from "./view.ts";
+export type { HistoryOptions } from "./view.ts";
 
 /** The history as text, with a line for each call and fault. Calls that cannot be linearized are marked with an x. */
 function formatHistory(view: HistoryView): string {

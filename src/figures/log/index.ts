@@ -17,7 +17,6 @@ export {
   type SlotSpan,
   type Moment,
   type LogTerms,
-  paxosLogTerms,
   raftLogTerms,
 } from "./options.ts";
 

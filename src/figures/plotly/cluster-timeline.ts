@@ -6,13 +6,7 @@ import { formatCount } from "../../text/index.ts";
 import { chart, rowAxis, ruler, steppedArea, timeBars, type Ruler } from "./chart.ts";
 
 /** A stepped area with one rate for each time window, dropping to 0 after the last. */
-export function rateArea(
-  series: object,
-  rates: readonly number[],
-  window: number,
-  unit: number,
-  colour: string,
-) {
+function rateArea(series: object, rates: readonly number[], window: number, unit: number, colour: string) {
   const y = [...rates, 0];
   return steppedArea({ ...series, x: y.map((_, index) => (index * window) / unit), y }, colour, 1.8);
 }

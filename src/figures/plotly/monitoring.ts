@@ -87,11 +87,11 @@ function logarithmic({ buckets }: Distribution): readonly Bin[] {
   return bins;
 }
 
-export function requireLatencies({ count }: Distribution, name: string): void {
+function requireLatencies({ count }: Distribution, name: string): void {
   if (count === 0) throw new RangeError(`There is no latency to draw: ${name} is empty.`);
 }
 
-export const describeLatencies = (name: string, { count: total, p50, p90, p99, max }: Distribution): string =>
+const describeLatencies = (name: string, { count: total, p50, p90, p99, max }: Distribution): string =>
   `${name}: ${formatCount(total, "command")}; half of them within ${formatDuration(p50)}, 90 % within ${formatDuration(p90)}, ` +
   `99 % within ${formatDuration(p99)}, the slowest after ${formatDuration(max)}.`;
 

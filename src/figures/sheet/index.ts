@@ -12,7 +12,7 @@ export {
 export { boxHeights, layOutSheet } from "./layout.ts";
 export { legendOf } from "./legend.ts";
 export { listedLogLens } from "./log-lens.ts";
-export { readLog, type LogPlace, type LogView } from "./log.ts";
+export { readLog, type LogPlace } from "./log.ts";
 export { sheetStyle } from "./marks.ts";
 export { observersSheet } from "./observer.ts";
 export { isAt, type PbftRun } from "./pbft/events.ts";
@@ -27,7 +27,6 @@ export {
   withColumn,
   type Box,
   type Column,
-  type Ring,
   type Sheet,
   type Slot,
 } from "./sheet.ts";

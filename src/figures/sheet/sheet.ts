@@ -77,7 +77,6 @@ export interface Column {
   readonly verdict: Verdict;
   /** The rule that the proposer has broken. */
   readonly fault?: BrokenRuleInColumn;
-  /** It is not among the kinds of `fault`, because that union has been released. */
   readonly falseAnnouncement?: FalseAnnouncement;
   /** A node has decided this value, although no quorum had voted for it here. */
   readonly falseDecision?: { readonly by: string; readonly value: string };

@@ -5,7 +5,7 @@ import type { Cell } from "../prepare/cells.ts";
 import type { NotebookProgram } from "../prepare/notebook-program.ts";
 import { Preparer } from "../prepare/preparer.ts";
 import { tooDeep } from "../../judge/submission/read.ts";
-import { declares, declaresExports, exportsFor } from "../../judge/submission/source-text.ts";
+import { declares, declaresExports } from "../../judge/submission/source-text.ts";
 import { maxNotebookBytes } from "./contents.ts";
 import { IntakeProblem, maxSourceBytes, textOf, type Entry, type Text } from "./entry.ts";
 import { isNotebook } from "./naming.ts";
@@ -68,7 +68,7 @@ async function extractSolution(
   const { code, isLesson, file } = await readNotebook(entry);
   const isTagged = code.some(({ slugs }) => slugs.includes(slug));
   const { port } = await loadExercise(slug);
-  const exports = exportsFor(port, code.map(({ source }) => source).join("\n"));
+  const { exports } = port;
   // An untagged lesson never counts as a solution, because lessons declare some of the required names in their own examples.
   const mayHaveSolution =
     !isLesson && exports.every((name) => code.some(({ source }) => source.includes(name)));

@@ -242,8 +242,6 @@ export interface JudgeRequest {
   readonly sandboxCode: SandboxCode;
   /** The variables in which the submission may keep state between calls. */
   readonly outside: readonly string[];
-  /** Whether the submission uses the names that the exercise had before a renaming. */
-  readonly hasFormerNames?: boolean;
   readonly limits: Limits;
   /** The stage in which an earlier attempt ran out of time. It fails with this sentence, without being run again. */
   readonly timedOut?: StoppedCheck;

@@ -9,7 +9,6 @@ import {
   addCourseExercise,
   judge,
   loadExercise,
-  withFormerFeedback,
   Misbehaviour,
   type Json,
   type Question,
@@ -45,10 +44,9 @@ function threadProcPath(): string | null {
 }
 
 async function verdictOn(request: JudgeRequest): Promise<ThreadMessage> {
-  const { slug, packed, seed, sandboxCode, outside, hasFormerNames, limits, timedOut } = request;
+  const { slug, packed, seed, sandboxCode, outside, limits, timedOut } = request;
   if (packed !== undefined) await addCourseExercise(packed);
-  const loaded = await loadExercise(slug);
-  const exercise = withStoppedCheck(hasFormerNames ? withFormerFeedback(loaded) : loaded, timedOut);
+  const exercise = withStoppedCheck(await loadExercise(slug), timedOut);
   const judged = (): void => report({ kind: "check judged" });
   const judgeSubject = (subject: Subject): Verdict =>
     judge(exercise, withQuestionLimit(subject, limits), {

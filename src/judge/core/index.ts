@@ -37,15 +37,6 @@ export {
   longerSearch,
 } from "./exercise.ts";
 export type { FunctionVerdict, OwnFunctions } from "./lesson-functions.ts";
-export { withFormerFeedback } from "./former-feedback.ts";
-export {
-  formerExports,
-  hasFormerExports,
-  inFormerNames,
-  markdownInFormerNames,
-  type PortNames,
-  withAllNames,
-} from "./former-names.ts";
 export { allowedImports, importRule } from "./imports.ts";
 export { NotPlainData, plainData, type Json } from "./plain-data.ts";
 export { type JudgeOptions, judge, seedFor, keptText } from "./judge.ts";

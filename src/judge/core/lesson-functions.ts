@@ -1,7 +1,6 @@
 import { escapeXml as escapeHtml } from "../../text/index.ts";
 import { findFailingCase } from "../../course/scenarios/learner-functions.ts";
 import type { AnyExercise } from "./exercise.ts";
-import { receivingBothNames, renamedExports } from "./former-names.ts";
 import { inProcess } from "./subject.ts";
 import { judge } from "./judge.ts";
 import { anyPort } from "./port.ts";
@@ -116,11 +115,8 @@ function withFunctions(
         : answer;
     };
     const part = lessonFunction(exercise, name, own);
-    const current = renamedExports(port).find(([, former]) => former === name)?.[0] ?? name;
-    if (part === undefined && !port.exports.includes(current)) throw unknownFunction(exercise, name);
-    const built = part?.build(counted as never, { ...module } as never) ?? {
-      [current]: receivingBothNames(port, counted),
-    };
+    if (part === undefined && !port.exports.includes(name)) throw unknownFunction(exercise, name);
+    const built = part?.build(counted as never, { ...module } as never) ?? { [name]: counted };
     for (const one of part?.without ?? []) skipped.add(one);
     for (const theirs of Object.keys(built)) renamed.set(theirs, name);
     Object.assign(module, built);

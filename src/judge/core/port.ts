@@ -20,12 +20,7 @@ export interface Port<Module, Calls extends CallsOf<Calls>> {
   readonly file: string;
   /** Functions that the submission must export. */
   readonly exports: readonly (keyof Module & string)[];
-  /**
-   * The names that release 0.4.0 used, by the current name of an export or of a field in an argument. A solution is recognised by
-   * its former exports, so a field can be renamed only together with an export.
-   */
-  readonly formerNames?: Readonly<Record<string, string>>;
-  /** Exports that `ownModule` adds to a solution with `formerNames`, with which a lesson plugs it into the library's protocol. */
+  /** Exports that `ownModule` adds to a solution, with which a lesson plugs it into the library's protocol. */
   readonly rules?: (module: Module) => object;
   readonly calls: {
     readonly [Name in keyof Calls]: (module: Module, ...args: Parameters<Calls[Name]>) => unknown;
@@ -53,7 +48,7 @@ export type Meter = <T>(call: string, work: () => T) => T;
 export type CallsOf<Calls> = { readonly [Name in keyof Calls]: (...args: never[]) => unknown };
 
 interface PortOptions<Module, Calls extends CallsOf<Calls>> extends Partial<
-  Pick<Port<Module, Calls>, "provides" | "solvedBy" | "state" | "formerNames" | "rules">
+  Pick<Port<Module, Calls>, "provides" | "solvedBy" | "state" | "rules">
 > {
   readonly calls?: Partial<Port<Module, Calls>["calls"]>;
 }
@@ -100,7 +95,6 @@ export function onceFor<Module extends object, Role>(
 export interface AnyPort {
   readonly file: string;
   readonly exports: readonly string[];
-  readonly formerNames?: Readonly<Record<string, string>>;
   readonly rules?: (module: never) => object;
   readonly calls: Readonly<Record<string, (module: never, ...args: never[]) => unknown>>;
   readonly provides: Readonly<Record<string, readonly string[]>>;

@@ -1,5 +1,5 @@
 import { formatThrown } from "../../protocols/core/index.ts";
-import { formerExports, isFormerModule, withCurrentNames } from "./former-names.ts";
+import { upgradeHint } from "../../text/index.ts";
 import type { AnyPort, Meter } from "./port.ts";
 import { NotPlainData, OwnClasses, plainData, revived, type Collection, type Json } from "./plain-data.ts";
 
@@ -99,7 +99,7 @@ export function inProcess(
 ): Subject {
   const missing = missingExport(port, exports);
   if (missing !== null) throw new Misbehaviour("does not load", missing);
-  const module = port.metered?.(exports as never, meter) ?? withCurrentNames(port, exports);
+  const module = port.metered?.(exports as never, meter) ?? exports;
   let isFirstCall = true;
   return {
     ask({ call, args, mayChange }: Question): Json {
@@ -213,7 +213,7 @@ function invoke(port: AnyPort, module: object, call: string, args: readonly unkn
 /** The first missing or wrong export, as a sentence; null if there is none. */
 function missingExport(port: AnyPort, module: object): string | null {
   const { file } = port;
-  for (const name of isFormerModule(port, module) ? formerExports(port) : port.exports) {
+  for (const name of port.exports) {
     const found: unknown = (module as Readonly<Record<string, unknown>>)[name];
     if (typeof found === "function") {
       const kind = Object.prototype.toString.call(found).slice("[object ".length, -1);
@@ -221,8 +221,8 @@ function missingExport(port: AnyPort, module: object): string | null {
       return `${file} exports ${name} as ${otherKinds[kind] ?? "a special kind of function"}, but it must be an ordinary, synchronous function.`;
     }
     const instead =
-      found === undefined ? othersOf(module) : `exports a value of type ${typeof found} under that name`;
-    return `${file} must export a function ${name}, but it ${instead}.`;
+      found === undefined ? othersOf(module) : `exports a value of type ${typeof found} under that name.`;
+    return `${file} must export a function ${name}, but it ${instead}`;
   }
   return null;
 }
@@ -230,7 +230,7 @@ function missingExport(port: AnyPort, module: object): string | null {
 /** Lists the actual exports, which helps a student who has submitted the file of another exercise. */
 function othersOf(module: object): string {
   const names = Object.keys(module);
-  return names.length === 0 ? "exports nothing" : `exports ${names.slice(0, 5).join(", ")}`;
+  return names.length === 0 ? "exports nothing." : `exports ${names.slice(0, 5).join(", ")}. ${upgradeHint}`;
 }
 
 const otherKinds: Readonly<Record<string, string>> = {

@@ -15,19 +15,8 @@ export type CallSources<Calls> = {
 
 export type AnySources = CallSources<Record<string, (...args: unknown[]) => unknown>>;
 
-export const callSource = (
-  sources: AnySources,
-  { name, args }: Call,
-  source: (data: unknown) => string,
-): string => sources[name]?.(source, ...args) ?? `${name}(${args.map((arg) => source(arg)).join(", ")})`;
-
-const whole = Symbol("whole");
-
-/** An argument that is printed as `part`, the fields that the stub's type declares, although the solution was given all of `data`. */
-export const abridged = (data: object, part: object): object => ({ ...part, [whole]: data });
-
-export const unabridged = (data: unknown): unknown =>
-  typeof data === "object" && data !== null && whole in data ? data[whole] : data;
+const callSource = (sources: AnySources, { name, args }: Call, source: (data: unknown) => string): string =>
+  sources[name]?.(source, ...args) ?? `${name}(${args.map((arg) => source(arg)).join(", ")})`;
 
 export interface Call {
   readonly name: string;

@@ -10,7 +10,6 @@ import {
   Misbehaviour,
   allowedImports,
   referenceOf,
-  withFormerFeedback,
   type AnyExercise,
   type CapturePrinted,
   type CaseResult,
@@ -90,8 +89,7 @@ export async function judgeSolution(
     const subject = record === undefined ? direct : recordedSubject(direct, record, overruns);
     // A project takes hundreds of thousands of steps, so only its failing run is allowed to print.
     if (isProject) globalThis.console = silent!;
-    const worded = prepared.hasFormerNames ? withFormerFeedback(exercise) : exercise;
-    const verdict = judge(worded, subject, { ...options, outside: prepared.outside });
+    const verdict = judge(exercise, subject, { ...options, outside: prepared.outside });
     const lines = withLines ? linesOfMessages() : {};
     return {
       kind: "judged",

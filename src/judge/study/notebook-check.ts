@@ -14,7 +14,6 @@ import {
   verdictText,
   type TextOptions,
   verdictHtml,
-  withAllNames,
   type FunctionVerdict,
   type OwnFunctions,
 } from "../core/index.ts";
@@ -64,9 +63,10 @@ export async function chooseModule<Module>(
   return { whose, sentence: `${catalogued(slug).title}: ${what}.`, module: module as Module };
 }
 
-/** Makes a solution callable by the library and by lessons, whether it uses the exercise's current names or its former ones. */
+/** Adds the exports with which a lesson plugs a solution into the library's protocol. */
 export async function forLibrary(slug: string, module: object): Promise<object> {
-  return withAllNames(anyPort((await loadExercise(slug)).port), module);
+  const { rules } = anyPort((await loadExercise(slug)).port);
+  return { ...rules?.(module as never), ...module };
 }
 
 /** The reference for lessons to use when a course hides the solution file. @throws RangeError if the judge has none. */

@@ -21,7 +21,7 @@ import {
 import { defaultWorkFolder } from "./folders.ts";
 
 /** The file is in the work folder, so that the lab and the terminal share it. */
-export function progressFile(): string {
+function progressFile(): string {
   return join(defaultWorkFolder(), "progress.json");
 }
 

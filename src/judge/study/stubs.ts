@@ -14,16 +14,8 @@ import {
   AccessError,
   readStored,
 } from "../../platform/files/index.ts";
-import {
-  catalogued,
-  inFormerNames,
-  loadExercise,
-  markdownInFormerNames,
-  type PortNames,
-} from "../core/index.ts";
-import { usesFormerNames } from "../submission/source-text.ts";
+import { catalogued } from "../core/index.ts";
 import { courseExercises, solutionFile } from "./folders.ts";
-import { hintsOf, type Hint } from "./hints.ts";
 import { packageRoot } from "./package-root.ts";
 import releasedStubs from "./released-stubs.json" with { type: "json" };
 
@@ -79,40 +71,16 @@ export async function linkPackage(folder: string, name = "paxoslab"): Promise<vo
   }
 }
 
-/**
- * Updates each file of an exercise that the learner has not edited to the current version. If the solution was begun under the
- * exercise's former names, the task and the test are rewritten in those, so that the test still runs.
- */
+/** Updates each file of an exercise that the learner has not edited to the current version. */
 export async function updateExercise(slug: string, exercises: string): Promise<void> {
   const solution = await readText(solutionFile(slug, exercises)).catch(() => null);
-  // Without the solution we cannot tell which names it uses. Whoever opens it reports why it cannot be read.
+  // Whoever opens the solution reports why it cannot be read.
   if (solution === null) return;
   const names = ["README.md", `${slug}.ts`, `${slug}.test.ts`];
-  const found = names.filter((name) => existsSync(join(handedOut(slug), name)));
-  const port = await portIfFormer(slug, solutionFile(slug, exercises), solution);
-  const texts = found.map(async (name) => {
-    const text = withLocalImports(await readText(join(handedOut(slug), name)));
-    if (port === null) return [name, text];
-    return [name, (name === "README.md" ? markdownInFormerNames : inFormerNames)(port, text)];
-  });
+  const texts = names
+    .filter((name) => existsSync(join(handedOut(slug), name)))
+    .map(async (name) => [name, withLocalImports(await readText(join(handedOut(slug), name)))]);
   await updateUntouched(join(exercises, slug), Object.fromEntries(await Promise.all(texts)));
-}
-
-/** The exercise's hints, in the names that the learner's solution uses. */
-export async function hintsFor(slug: string, exercises: string): Promise<readonly Hint[]> {
-  const file = solutionFile(slug, exercises);
-  // The check reports why a solution cannot be read.
-  const solution = await readText(file).catch(() => null);
-  const port = solution === null ? null : await portIfFormer(slug, file, solution);
-  const hints = await hintsOf(slug);
-  return port ? hints.map((hint) => ({ ...hint, text: markdownInFormerNames(port, hint.text) })) : hints;
-}
-
-/** The exercise's port if this solution has been edited and uses its former names, and otherwise null. */
-async function portIfFormer(slug: string, file: string, text: string): Promise<PortNames | null> {
-  if (catalogued(slug).packed !== undefined || (await isUntouched(slug, file))) return null;
-  const { port } = await loadExercise(slug);
-  return usesFormerNames(port, text) ? port : null;
 }
 
 /** The alias `#exercise` exists only in the package, so the learner's copy of a test imports the file beside it. */
@@ -153,10 +121,6 @@ export async function reset(slug: string, exercises: string): Promise<string> {
   await updateExercise(slug, exercises);
   return basename(kept);
 }
-
-/** Saves an attempt beside the solution, as `reset` does. @returns the name of the saved file. */
-export const keepAttempt = async (slug: string, exercises: string, text: string): Promise<string> =>
-  basename(await keepBeside(solutionFile(slug, exercises), text));
 
 /** Saves another version of a file in the same folder. @returns its path. */
 export async function keepBeside(file: string, text: string): Promise<string> {

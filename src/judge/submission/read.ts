@@ -2,23 +2,16 @@ import { parse } from "acorn";
 import { analyze, type Scope, type Variable } from "eslint-scope";
 import { parseSync, Visitor, type Program } from "oxc-parser";
 import { transform } from "sucrase";
-import {
-  allowedImports,
-  formerExports,
-  importRule,
-  type AnyPort,
-  type Fault,
-  oneLine,
-} from "../core/index.ts";
+import { allowedImports, importRule, type AnyPort, type Fault, oneLine } from "../core/index.ts";
 import { defaultLimits } from "./limits.ts";
 import { escapeAnalysis } from "./closures.ts";
-import { exportsFor, findTypographicMark, unwrapPasted, usesFormerNames } from "./source-text.ts";
+import { findTypographicMark, unwrapPasted } from "./source-text.ts";
 import { scriptOf } from "./script.ts";
 import type * as Ast from "oxc-parser";
-import { findConflictMarker } from "../../text/index.ts";
+import { findConflictMarker, upgradeHint } from "../../text/index.ts";
 
 /** What an exercise expects of a submission's source. */
-export type SourceRules = Pick<AnyPort, "file" | "exports" | "formerNames" | "provides" | "solvedBy">;
+export type SourceRules = Pick<AnyPort, "file" | "exports" | "provides" | "solvedBy">;
 
 /** A script that evaluates to the submission's loader (see `inside/answering.ts`), or the reason why there is none. */
 export type Prepared =
@@ -27,8 +20,6 @@ export type Prepared =
       readonly script: string;
       /** The variables in which the submission may keep state between calls. */
       readonly outside: readonly string[];
-      /** Whether the feedback has to use the exercise's former names. */
-      readonly hasFormerNames: boolean;
     }
   | { readonly kind: "fault"; readonly fault: Fault };
 
@@ -64,7 +55,7 @@ function compile(
 ): Prepared {
   // Some editors write a byte order mark.
   const pasted = source.replace(/^\uFEFF/, "").replace(/^#!.*/, "");
-  const text = unwrapPasted(pasted, exportsFor(port, pasted));
+  const text = unwrapPasted(pasted, port.exports);
   if (text.length > defaultLimits.text) {
     return fault(`${file} has ${text.length} characters, but the limit is ${defaultLimits.text}.`);
   }
@@ -101,9 +92,8 @@ function compile(
   return problem === null
     ? {
         kind: "prepared",
-        script: scriptOf(change(stripped), [...new Set([...port.exports, ...formerExports(port)])]),
+        script: scriptOf(change(stripped), port.exports),
         outside: statefulVariables(program),
-        hasFormerNames: usesFormerNames(port, stripped),
       }
     : fault(`${file} ${problem}`);
 }
@@ -179,8 +169,9 @@ function importProblem(program: Program, text: string, port: Omit<SourceRules, "
       return;
     }
     const name = names.find((imported) => !allowed[module]!.includes(imported));
-    if (name !== undefined)
-      refused ??= `imports ${oneLine(name, 80)} from ${module} ${at(node)}, which is not provided for this exercise. ${rule}`;
+    if (name === undefined) return;
+    const isUnknown = module === "paxoslab/core" && port.solvedBy?.includes(name) !== true;
+    refused ??= `imports ${oneLine(name, 80)} from ${module} ${at(node)}, which is not provided for this exercise. ${isUnknown ? upgradeHint : rule}`;
   };
   const checkExport = (node: Ast.ExportAllDeclaration | Ast.ExportNamedDeclaration): void => {
     if (node.source)

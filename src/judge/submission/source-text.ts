@@ -2,7 +2,7 @@
  * Inspects source text without a parser: what it declares, and how chat programs and word processors have mangled it.
  */
 
-import { formerExports, hasFormerExports, type PortNames } from "../core/index.ts";
+import type { AnyPort } from "../core/index.ts";
 
 const declaration = "(async\\s+)?(function|const|let|var|class)[\\s*]+";
 
@@ -12,20 +12,9 @@ export const declares =
   (code: string): boolean =>
     new RegExp(`^(export\\s+)?(default\\s+)?${declaration}${name}\\b`, "m").test(code);
 
-/** Whether code is written in the names that the exercise had before a renaming. */
-export function usesFormerNames(port: PortNames, code: string): boolean {
-  const isExported = (name: string): boolean =>
-    new RegExp(`\\bexport\\s+(${declaration}|\\{[^}]{0,1000}\\bas\\s+)${name}\\b`).test(code);
-  return hasFormerExports(port, (name) => declares(name)(code) || isExported(name));
-}
-
-/** The functions that this code has to export: those of the port, under their current or their former names. */
-export const exportsFor = (port: PortNames, code: string): readonly string[] =>
-  usesFormerNames(port, code) ? formerExports(port) : port.exports;
-
 /** Whether code declares every function that an exercise asks for. */
-export const declaresExports = (port: PortNames, code: string): boolean =>
-  exportsFor(port, code).every((name) => declares(name)(code));
+export const declaresExports = (port: Pick<AnyPort, "exports">, code: string): boolean =>
+  port.exports.every((name) => declares(name)(code));
 
 const quoted =
   /"(?:\\.|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?|`(?:\\[\s\S]|[^`\\])*`?|\/\/.*|\/\*[\s\S]*?(?:\*\/|$)/g;

@@ -8,13 +8,6 @@ export {
   type ExitReason,
 } from "./errors.ts";
 export { installKernelSpec, uninstallKernelSpec, type InstallOptions, type InstallTarget } from "./spec.ts";
-export {
-  startKernel,
-  type ExecuteOptions,
-  type ExecuteReply,
-  type Execution,
-  type Kernel,
-} from "./kernel.ts";
-export type { StartOptions } from "./running-kernel.ts";
+export { startKernel, type ExecuteOptions, type ExecuteReply, type Kernel } from "./kernel.ts";
 export { findKernelSpec, findKernelSpecs, ownSpec, type KernelSpec } from "./spec.ts";
-export type { Channel, Header, JsonObject, Message, RequestChannel } from "../messaging/message.ts";
+export type { Channel, JsonObject, Message, RequestChannel } from "../messaging/message.ts";

@@ -1,7 +1,7 @@
 /** Jupyter notebooks: reads, validates, runs, writes and renders them. */
-export { NotebookFileError, NotebookFormatError, parseNotebook, type OnRepair } from "./parse.ts";
+export { NotebookFileError, NotebookFormatError, parseNotebook } from "./parse.ts";
 export { withParameters, type Parameter } from "./parameters.ts";
-export { renderHtml, type RenderOptions } from "./html/render.ts";
+export { renderHtml } from "./html/render.ts";
 export {
   withIds,
   type Cell,
@@ -11,7 +11,6 @@ export {
   tagsOf,
   type Notebook,
   type Output,
-  type RawCell,
   otherLanguages,
   type OtherLanguage,
   isLearnersId,
@@ -38,7 +37,7 @@ export {
   writeNotebook,
   writeAtomically,
 } from "./read.ts";
-export { runNotebook, type CellProgress, type RunEnd, type RunOptions, type RunResult } from "./run.ts";
+export { runNotebook, type CellProgress, type RunEnd, type RunResult } from "./run.ts";
 export { serializeNotebook } from "./serialize.ts";
 export { reportHeight } from "./html/figures.ts";
 export { pagePolicy, framePolicy } from "./html/policy.ts";

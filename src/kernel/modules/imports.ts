@@ -9,6 +9,7 @@ import type { RemoteImports } from "../remote/remote-imports.ts";
 import { ImportMap } from "../remote/import-map.ts";
 import { isHttpUrl, isRemote } from "../remote/specifier.ts";
 import { modulesGlobal } from "../worker/protocol.ts";
+import { withUpgradeHint } from "../../text/index.ts";
 import { missingExport, need } from "../worker/missing-export.ts";
 import { commonJs, Loader, isEditable, isUserModule } from "./load.ts";
 import { LocalModules, resolveInPackage, Resolver } from "./resolve.ts";
@@ -82,6 +83,8 @@ export function installImports(folder: string, missing = new Map<string, string>
       return { ...nodeTest, default: nodeTest };
     } catch (error) {
       loading.fail();
+      // Node reports a missing export of a file that the cell imports.
+      if (error instanceof SyntaxError) error.message = withUpgradeHint(error.message);
       throw error;
     }
   };
@@ -199,6 +202,8 @@ function installCommonJs(native: NodeJS.Require, folder: string, filename: strin
       return exports;
     } catch (error) {
       loading.fail();
+      // Node reports a missing export of a file that the cell imports.
+      if (error instanceof SyntaxError) error.message = withUpgradeHint(error.message);
       throw error;
     }
   };

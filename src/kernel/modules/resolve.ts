@@ -4,6 +4,7 @@ import { dirname, isAbsolute, join, resolve as resolvePath } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import type { ProjectConfigs } from "../project/config.ts";
 import { fileStamp, findFile, firstFound, isFile } from "../project/find-file.ts";
+import { missingEntryPoint } from "../../text/index.ts";
 import { isInstalled, missingPackage, ownPackage, packageName } from "../project/packages.ts";
 
 type NextResolve = (specifier: string, context?: Partial<ResolveHookContext>) => ResolveFnOutput;
@@ -84,6 +85,7 @@ export class Resolver {
       try {
         return fromHere();
       } catch {
+        error.message = missingEntryPoint(specifier);
         throw error;
       }
     }

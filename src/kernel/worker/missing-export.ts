@@ -1,6 +1,6 @@
 // Reports imports that a module does not export. The in-browser kernel also uses this module.
 
-import { editDistance } from "../../text/index.ts";
+import { editDistance, withUpgradeHint } from "../../text/index.ts";
 
 /**
  * Checks that a module exports these names, and returns its namespace.
@@ -16,7 +16,7 @@ export function need(namespace: object, specifier: string, names: readonly strin
 export function missingExport(namespace: object, specifier: string, name: string): string {
   const similar = similarTo(name, Object.keys(namespace));
   const advice = similar === undefined ? "" : ` Did you mean "${similar}"?`;
-  return `The module "${specifier}" does not provide an export named "${name}".${advice}`;
+  return withUpgradeHint(`The module "${specifier}" does not provide an export named "${name}".${advice}`);
 }
 
 /** The name in `names` that is closest to `name`, if it is close enough to be a typo. */

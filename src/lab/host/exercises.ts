@@ -1,7 +1,7 @@
 /** The types for exercises that the client and its host share. */
 
 import type { Playback, PlotlyFigure } from "../../figures/index.ts";
-import type { PortNames, StageProgress } from "../../judge/core/index.ts";
+import type { StageProgress } from "../../judge/core/index.ts";
 import type { StageSummary } from "../../judge/study/ladder.ts";
 
 export interface Exercise extends Task {
@@ -14,8 +14,6 @@ export interface Exercise extends Task {
   readonly hinglish?: Task;
   /** Present for a project. */
   readonly stages?: readonly StageSummary[];
-  /** Present if the exercise has renamed something since a release. The task is in the current names. */
-  readonly renamed?: PortNames;
   /** The starter code. */
   readonly stub: string;
   /** The library's names that the editor offers to import. */

@@ -1,4 +1,5 @@
 import { registerHooks } from "node:module";
+import { isOwnSpecifier, missingEntryPoint } from "../../text/index.ts";
 
 let areInstalled = false;
 
@@ -15,9 +16,15 @@ export function setImportRules(): void {
       const isUserFile = /(?<!\.[cm])\.ts(?:\?.*)?$/.test(url) && !url.includes("/node_modules/");
       return next(url, isUserFile ? { ...context, format: "module-typescript" } : context);
     },
-    resolve: (specifier, context, next) =>
-      /^paxoslab(?:\/|$)/.test(specifier)
-        ? next(specifier, { ...context, parentURL: import.meta.url })
-        : next(specifier, context),
+    resolve(specifier, context, next) {
+      if (!isOwnSpecifier(specifier)) return next(specifier, context);
+      try {
+        return next(specifier, { ...context, parentURL: import.meta.url });
+      } catch (error) {
+        const { code } = error as NodeJS.ErrnoException;
+        if (code !== "ERR_PACKAGE_PATH_NOT_EXPORTED") throw error;
+        throw Object.assign(new Error(missingEntryPoint(specifier), { cause: error }), { code });
+      }
+    },
   });
 }

@@ -36,37 +36,6 @@ export interface FaultyStep<V extends ProtocolTypes, Memory> {
   readonly effects: readonly Effect<V>[];
 }
 
-/**
- * The protocol-specific ways of falsifying a message. `known` holds the messages that the faulty node has recently
- * received or sent, oldest first. It signs every lie with its own key, because it has no other.
- */
-export interface Lies<M> {
-  /** The number of recent messages to keep in `known`. */
-  readonly reach: number;
-  /** A false replacement for this message, or null if there is none. */
-  alternative(message: M, known: readonly M[], self: NodeId): M | null;
-  /**
-   * The message with `victim` as its claimed author. Null if messages name no author, because the network identifies the
-   * sender.
-   */
-  inNameOf(message: M, victim: NodeId, self: NodeId): M | null;
-  /** The message with its view, round or ballot raised by `by`, or null if it has none. */
-  inRound(message: M, by: number, self: NodeId): M | null;
-}
-
-/**
- * Restricts the false replacements (`alternative`) to messages of this view. The view-change messages that lead to the view are
- * not falsified.
- */
-export function onlyInView<M extends { readonly kind: string }>(view: number, lies: Lies<M>): Lies<M> {
-  const isAbout = (message: M): boolean =>
-    "view" in message && message.view === view && message.kind !== "view-change";
-  return {
-    ...lies,
-    alternative: (message, known, self) => (isAbout(message) ? lies.alternative(message, known, self) : null),
-  };
-}
-
 /** The behaviour of each faulty node. */
 export type Faulty<V extends ProtocolTypes> = Readonly<Record<NodeId, Behaviour<V>>>;
 

@@ -1,15 +1,12 @@
-export { byzantineGroup, someCorrect, explainInvalidGroup, type Group } from "./group.ts";
+export { byzantineGroup, explainInvalidGroup, type Group } from "./group.ts";
 export { digestOf, signatures, unauthenticated, type Authentication, type Seal } from "./signatures.ts";
 export {
   type Behaviour,
   type HonestStep,
   type FaultyStep,
-  type Lies,
-  onlyInView,
   type Faulty,
   withFaulty,
   isFaultyState,
   type Letter,
   sayingAll,
 } from "./behaviour.ts";
-export { type Known, lying } from "./lying.ts";

@@ -6,8 +6,7 @@ import type { StepInvariant } from "./step-invariant.ts";
 import type { ClientRequest, Envelope, FaultsLeft, SystemState } from "./system-state.ts";
 import type { Duration, Time } from "./time.ts";
 
-export type { StepInvariant } from "./step-invariant.ts";
-export type { SystemState, Span, Envelope, FaultsLeft, ClientRequest } from "./system-state.ts";
+export type { SystemState, Span, ClientRequest } from "./system-state.ts";
 
 /**
  * The input of the model checker: a protocol, the requests and faults that may occur, and the properties to check. A

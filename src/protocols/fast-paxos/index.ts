@@ -11,13 +11,7 @@ export {
   type Propose,
   type Decision,
   type Round,
-  noRound,
-  type RoundKind,
-  type Rounds,
   isFast,
-  coordinatorOf,
-  nextRoundOf,
-  recoveryOf,
 } from "./messages.ts";
 export { fastPaxos, roundsOf } from "./node.ts";
 export {
@@ -31,7 +25,7 @@ export {
   type ListedQuorums,
   fastExplicit,
 } from "./quorums.ts";
-export { defaultRules, hasCollided, withVote, reportersIn } from "./rules.ts";
+export { withVote, reportersIn } from "./rules.ts";
 export type {
   FastPaxos,
   NodeState,
@@ -45,10 +39,6 @@ export type {
   Rules,
   Pick,
   Configuration,
-  Settings,
-  NodeSettings,
-  StepResult,
-  Action,
 } from "./vocabulary.ts";
 export { fastPaxosPhrases } from "./phrases.ts";
 export { fastPaxosSafety, votesOf } from "./observers.ts";

@@ -36,14 +36,8 @@ export {
   type Chain,
   type Configuration,
   type Timing,
-  type NodeSettings,
-  type StepResult,
-  type Action,
-  send,
-  viewTimer,
 } from "./vocabulary.ts";
-export { hotStuffMessages, hotStuffPhrases } from "./phrases.ts";
+export { hotStuffPhrases } from "./phrases.ts";
 export { logEventIn, sessionsOf, askedAndExecuted, sameBlocks, hotStuffMonitoring } from "./observers.ts";
-export { type BlockLie, hotStuffLies } from "./lies.ts";
 export { forkingLeaderModel, hotStuffModel, type HotStuffBounds, certificateOf } from "./model.ts";
-export { signNewView, signVote } from "./certificates.ts";
+export { signNewView } from "./certificates.ts";

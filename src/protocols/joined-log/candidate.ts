@@ -22,7 +22,7 @@ export function onCampaignTimer(node: LogNode, settings: NodeSettings): LogStepR
     node.proposer.task === null
       ? proposer.onPropose(node.proposer, noOp, context)
       : proposer.onRetry(node.proposer, context);
-  const campaign = { slot: leader.asksFrom(asNodeState(node)), promises: [] };
+  const campaign = { slot: leader.firstSlotToPrepare(asNodeState(node)), promises: [] };
   return liftProposerStep({ ...node, campaign, leading: null, leader: null }, step, settings);
 }
 
@@ -89,7 +89,7 @@ function becomeLeader(node: LogNode, ballot: Ballot, first: Value, settings: Nod
   const { campaign, replica, waiting } = node;
   if (campaign === null) return { state: node, effects: [] };
   const own = waitingCommands(waiting);
-  const values = settings.joints.proposals(campaign, first, own, settings.parts.leader.agenda);
+  const values = settings.joints.proposals(campaign, first, own, settings.parts.leader.valuesToPropose);
   const leading = {
     ballot,
     next: campaign.slot,

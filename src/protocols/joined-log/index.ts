@@ -14,14 +14,4 @@ export {
   type Joints,
   soundJoints,
 } from "./parts.ts";
-export type {
-  JoinedLog,
-  Disk,
-  ReplicaState,
-  LogNode,
-  Campaign,
-  Report,
-  Leading,
-  Message,
-  LogStepResult,
-} from "./vocabulary.ts";
+export type { JoinedLog, Disk, ReplicaState, Campaign } from "./vocabulary.ts";

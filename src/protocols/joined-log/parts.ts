@@ -40,12 +40,12 @@ export interface Parts<S = unknown, C = unknown, R = unknown> {
 
 export interface LeaderPart<C = unknown> {
   /** The values that a new leader proposes from slot `from` onwards, given the promises and its clients' commands. */
-  readonly agenda: (
+  readonly valuesToPropose: (
     promises: readonly (readonly SlotProposal<C>[])[],
     from: Slot,
     own: readonly ClientCommand<C>[],
   ) => readonly Value<C>[];
-  asksFrom(state: NodeState<never, C, never>): Slot;
+  firstSlotToPrepare(state: NodeState<never, C, never>): Slot;
   reports(state: NodeState<never, C, never>, from: Slot): readonly SlotProposal<C>[];
 }
 
@@ -71,7 +71,7 @@ export function courseParts<S, C, R>(): Parts<S, C, R> {
   return {
     acceptor: acceptorRole(),
     proposer: proposerRole(),
-    leader: { agenda, asksFrom, reports },
+    leader: { valuesToPropose, firstSlotToPrepare: asksFrom, reports },
     replica: {
       initial: (service) => ({ replica: blank(service), chosen: emptyArray, waiting: emptyArray }),
       onChosen,
@@ -85,7 +85,7 @@ export function courseParts<S, C, R>(): Parts<S, C, R> {
  * Builds a new leader's proposals. It adopts the highest-numbered proposal in each reported slot (rule P2c of *Paxos Made
  * Simple*), fills the gaps with no-ops, and appends the clients' commands.
  */
-function agenda<C>(
+function valuesToPropose<C>(
   promises: readonly (readonly SlotProposal<C>[])[],
   from: Slot,
   own: readonly ClientCommand<C>[],
@@ -164,7 +164,7 @@ export interface Joints<C = unknown> {
     campaign: Campaign<C>,
     first: Value<C>,
     own: readonly ClientCommand<C>[],
-    agenda: LeaderPart<C>["agenda"],
+    valuesToPropose: LeaderPart<C>["valuesToPropose"],
   ) => readonly Value<C>[];
   readonly recovered: (disk: Disk<C>) => Recovered<C>;
 }
@@ -192,10 +192,10 @@ function proposals<C>(
   { slot, promises }: Campaign<C>,
   first: Value<C>,
   own: readonly ClientCommand<C>[],
-  agenda: LeaderPart<C>["agenda"],
+  valuesToPropose: LeaderPart<C>["valuesToPropose"],
 ): readonly Value<C>[] {
   const reports = promises.map(({ accepted }) => accepted);
-  return [first, ...agenda(reports, slot + 1, own)];
+  return [first, ...valuesToPropose(reports, slot + 1, own)];
 }
 
 function recovered<C>({ promised, log, highest, chosen }: Disk<C>): Recovered<C> {

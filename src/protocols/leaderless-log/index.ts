@@ -1,13 +1,3 @@
 export { soundBatching } from "./batching.ts";
 export { leaderlessLog } from "./node.ts";
-export type {
-  Batch,
-  Batching,
-  BatchingInput,
-  Command,
-  Configuration,
-  Decision,
-  LeaderlessLog,
-  NodeState,
-  Slot,
-} from "./vocabulary.ts";
+export type { Batching, BatchingInput, Command, LeaderlessLog } from "./vocabulary.ts";

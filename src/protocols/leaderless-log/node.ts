@@ -52,7 +52,7 @@ const empty: NodeState = {
   decided: emptyArray,
   next: 0,
   queue: [],
-  underWay: emptyArray,
+  inFlight: emptyArray,
   wakeAt: null,
   isGapWatched: false,
 };
@@ -108,17 +108,17 @@ function applyNext({ state, effects }: Progress, batch: Batch, { batching }: Set
   const slot = state.next;
   const next = { ...state, next: slot + 1, decided: withoutItem(state.decided, slot) };
   const applied: Effect<LeaderlessLog> = { kind: "decide", decision: { kind: "applied", slot, batch } };
-  const mine = itemAt(state.underWay, slot);
+  const mine = itemAt(state.inFlight, slot);
   if (mine === null) return { state: next, effects: [...effects, applied] };
   // Pass a copy, as a network would, so that a policy cannot compare batches by reference.
-  const queue = batching.afterDecision(state.queue, mine, structuredClone(batch));
+  const queue = batching.requeue(state.queue, mine, structuredClone(batch));
   const settled: Effect<LeaderlessLog> = {
     kind: "decide",
     decision: { kind: "settled", slot, mine, chosen: batch },
   };
   const answered = batch.desk === mine.desk ? answers(batch) : [];
   return {
-    state: { ...next, queue, underWay: withoutItem(state.underWay, slot) },
+    state: { ...next, queue, inFlight: withoutItem(state.inFlight, slot) },
     effects: [...effects, applied, settled, ...answered],
   };
 }
@@ -132,11 +132,11 @@ function close(before: Progress, context: Context, settings: Settings): Progress
   for (;;) {
     const { state } = progress;
     if (state.queue.length === 0) return progress;
-    const underWay = itemsFrom(state.underWay).map(({ item }) => item);
-    const desk: BatchingInput = { ...settings, queue: state.queue, underWay, now: context.now };
-    const commands = settings.batching.nextBatch(desk);
+    const inFlight = itemsFrom(state.inFlight).map(({ item }) => item);
+    const input: BatchingInput = { ...settings, queue: state.queue, inFlight, now: context.now };
+    const commands = settings.batching.nextBatch(input);
     if (commands.length === 0) return progress;
-    validateBatch(commands, desk);
+    validateBatch(commands, input);
     const queue = state.queue.filter((waiting) => !commands.some((command) => isSame(command, waiting)));
     const closed = { state: { ...state, queue }, effects: progress.effects };
     progress = propose(closed, freeSlot(state), { desk: context.self, commands }, context, settings);
@@ -146,10 +146,10 @@ function close(before: Progress, context: Context, settings: Settings): Progress
 const isSame = (a: Command, b: Command): boolean => a.client === b.client && a.number === b.number;
 
 /** @throws RangeError if the policy has returned an invalid batch. */
-function validateBatch(commands: readonly Command[], { queue, underWay, size, window }: BatchingInput): void {
-  if (underWay.length >= window) {
+function validateBatch(commands: readonly Command[], { queue, inFlight, size, window }: BatchingInput): void {
+  if (inFlight.length >= window) {
     throw new RangeError(
-      `nextBatch returned a batch although the window is full (${underWay.length} in flight, window ${window}).`,
+      `nextBatch returned a batch although the window is full (${inFlight.length} in flight, window ${window}).`,
     );
   }
   if (commands.length > size) {
@@ -164,9 +164,9 @@ function validateBatch(commands: readonly Command[], { queue, underWay, size, wi
   }
 }
 
-function freeSlot({ next, decided, underWay }: NodeState): Slot {
+function freeSlot({ next, decided, inFlight }: NodeState): Slot {
   let slot = next;
-  while (itemAt(decided, slot) !== null || itemAt(underWay, slot) !== null) slot++;
+  while (itemAt(decided, slot) !== null || itemAt(inFlight, slot) !== null) slot++;
   return slot;
 }
 
@@ -178,7 +178,7 @@ function propose(
   { paxos }: Settings,
 ): Progress {
   const asked: Progress = {
-    state: { ...state, underWay: withItem(state.underWay, slot, batch) },
+    state: { ...state, inFlight: withItem(state.inFlight, slot, batch) },
     effects: [...effects, { kind: "decide", decision: { kind: "proposed", slot, batch } }],
   };
   return stepSlot(
@@ -223,7 +223,7 @@ function watchGap(progress: Progress, { gapAfter }: Settings): Progress {
 function fillGaps({ state, effects }: Progress, context: Context, settings: Settings): Progress {
   let progress: Progress = { state: { ...state, isGapWatched: false }, effects };
   for (let slot = state.next; slot < endOf(state.decided); slot++) {
-    if (itemAt(state.decided, slot) !== null || itemAt(state.underWay, slot) !== null) continue;
+    if (itemAt(state.decided, slot) !== null || itemAt(state.inFlight, slot) !== null) continue;
     progress = propose(progress, slot, { desk: context.self, commands: [] }, context, settings);
   }
   return progress;

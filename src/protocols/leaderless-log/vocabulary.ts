@@ -26,7 +26,7 @@ export interface BatchingInput {
   /** The waiting commands, oldest first. */
   readonly queue: readonly Command[];
   /** The batches in flight, which this node has proposed but not yet applied. */
-  readonly underWay: readonly Batch[];
+  readonly inFlight: readonly Batch[];
   readonly now: Time;
   /** The maximum number of commands in a slot. */
   readonly size: number;
@@ -42,9 +42,9 @@ export interface Batching {
    * Returns the commands of the next batch, or none if it is too early or the window is full. The node calls it repeatedly until
    * it returns none.
    */
-  readonly nextBatch: (desk: BatchingInput) => readonly Command[];
+  readonly nextBatch: (input: BatchingInput) => readonly Command[];
   /** Updates the queue once the slot in which this node proposed `mine` has been decided. */
-  readonly afterDecision: (queue: readonly Command[], mine: Batch, chosen: Batch) => readonly Command[];
+  readonly requeue: (queue: readonly Command[], mine: Batch, chosen: Batch) => readonly Command[];
 }
 
 export interface Configuration {
@@ -81,7 +81,7 @@ export interface NodeState {
   readonly next: Slot;
   readonly queue: readonly Command[];
   /** The batches in flight that this node has proposed, indexed by slot. */
-  readonly underWay: SparseArray<Batch>;
+  readonly inFlight: SparseArray<Batch>;
   /** The time at which the "wake" timer fires, or null if it is stopped. */
   readonly wakeAt: Time | null;
   /** Whether the "gap" timer is running. */

@@ -2,7 +2,7 @@
  * Read the files in this order: messages, values, vocabulary, acceptor, election (phase 1), leader (phase 2), learner,
  * clients and node. The extensions are membership changes (members) and reads that bypass the log (reads, lease).
  */
-export type { ClientCommand, Execute, Executed, Session } from "../core/index.ts";
+export type { ClientCommand, Execute, Executed } from "../core/index.ts";
 export type {
   Message,
   Prepare,
@@ -62,14 +62,8 @@ export {
   type Configuration,
   type Timing,
   type Batch,
-  type Settings,
-  type NodeSettings,
-  type StepResult,
-  type Action,
-  electionTimer,
-  heartbeatTimer,
 } from "./vocabulary.ts";
-export { multiPaxosMessages, multiPaxosPhrases } from "./phrases.ts";
+export { multiPaxosPhrases } from "./phrases.ts";
 export { formatValue, multiPaxosPicture } from "./picture.ts";
 export { multiPaxosSheet } from "./sheet.ts";
 export { logEventIn, sessionsOf, multiPaxosMonitoring, logOnDisk } from "./observers.ts";

@@ -1,11 +1,2 @@
-export {
-  type PlainMajorityOptions,
-  plainMajority,
-  firstCome,
-  type VotingRules,
-  noRules,
-  type RepairedVoteOptions,
-  repairedVote,
-} from "./plain-majority.ts";
-export { naiveVotePhrases, repairedVotePhrases } from "./phrases.ts";
-export type { NaiveVote, Message, Poll, Vote, RepairedVote, Voter } from "./vocabulary.ts";
+export { plainMajority, firstCome, type VotingRules, noRules, repairedVote } from "./plain-majority.ts";
+export type { NaiveVote, Vote, RepairedVote } from "./vocabulary.ts";

@@ -13,10 +13,6 @@ export {
   type Tally,
   type PersistentState,
   type PaxosCommitOptions,
-  type StepResult,
-  type Act,
-  persist,
 } from "./vocabulary.ts";
-export { paxosCommitPhrases } from "./phrases.ts";
 export { paxosCommitModel, type PaxosCommitBounds } from "./model.ts";
 export { paxosCommitSafety } from "./observers.ts";

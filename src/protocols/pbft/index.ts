@@ -1,5 +1,4 @@
 export {
-  authorOf,
   keysOf,
   type Message,
   type View,
@@ -23,11 +22,9 @@ export {
   type Ordered,
   type Keys,
   type Signed,
-  digestOfBatch,
 } from "./messages.ts";
-export { chosenBatches, isJustified, latestStable } from "./verify.ts";
+export { chosenBatches } from "./verify.ts";
 export { pbft } from "./node.ts";
-export { primaryOf } from "./replica.ts";
 export { soundRules } from "./rules.ts";
 export type {
   Pbft,
@@ -42,14 +39,8 @@ export type {
   Verifier,
   Configuration,
   Timing,
-  Settings,
-  NodeSettings,
-  StepResult,
-  Action,
 } from "./vocabulary.ts";
-export { pbftMessages, pbftPhrases, phrasesKnowing, requests } from "./phrases.ts";
 export { pictureKnowing } from "./picture.ts";
 export { logEventIn, sessionsOf, askedAndExecuted, pbftMonitoring } from "./observers.ts";
-export { pbftLies } from "./lies.ts";
 export { resolutionBook, type ResolutionPbft, pbftAmongLiars, type AmongLiars, pbftModel } from "./model.ts";
 export { faultyPrimaryModel } from "./faulty-primary.ts";

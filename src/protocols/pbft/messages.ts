@@ -211,7 +211,7 @@ export function keysOf(authentication: Authentication): Keys {
 }
 
 /** The name of a message's author. A reply names both a client and a replica, of which the replica is the author. */
-export function authorOf(message: object): string {
+function authorOf(message: object): string {
   // A replica must not be able to sign a request by adding its own number to it.
   const isRequest = "kind" in message && message.kind === "request";
   if ("replica" in message && !isRequest) return replicaName(message.replica as number);

@@ -4,8 +4,6 @@ export {
   type LinearizabilityVerdict,
   checkLinearizability,
   type JudgedCalls,
-  judgedCalls,
-  callLines,
   type Counterexample,
   historyFrom,
   type Call,
@@ -44,8 +42,6 @@ export {
   type RegisterOperation,
   type RegisterResult,
   register,
-  type SetOperation,
-  type SetResult,
   growingSet,
   sortedElements,
   type TransactionStep,
@@ -62,8 +58,6 @@ export {
   atMostOnce,
   type SessionLens,
   sessionHistory,
-  type AskedLens,
-  onlyAskedExecuted,
 } from "./log/index.ts";
 export { type Vote, type VotingLens, type Tallies, oneValueChosen, learnedIsChosen } from "./voting.ts";
 export {

@@ -1,4 +1,3 @@
-export type { ClientCommand, Execute, Executed, Session } from "../core/index.ts";
 export {
   type Position,
   type Entry,
@@ -16,13 +15,11 @@ export {
   lastNotAbove,
   type Replica,
   blank,
-  positionOf,
   type Execution,
   execute,
 } from "./log.ts";
 export type {
   Message,
-  Rpc,
   RequestVote,
   RequestVoteReply,
   PreVote,
@@ -47,7 +44,6 @@ export type {
   Decision,
 } from "./messages.ts";
 export { raft, withForcedMembers } from "./node.ts";
-export { matchedUpTo, probedFrom, unknownProgress } from "./replication.ts";
 export { defaultRules } from "./rules.ts";
 export {
   type Raft,
@@ -67,23 +63,9 @@ export {
   type Matched,
   type Configuration,
   type Timing,
-  type Settings,
-  type NodeSettings,
-  type StepResult,
-  type Action,
-  electionTimer,
-  heartbeatTimer,
-  isIdle,
 } from "./vocabulary.ts";
-export { raftMessages, raftPhrases } from "./phrases.ts";
+export { raftPhrases } from "./phrases.ts";
 export { electionMeters } from "./picture.ts";
 export { logEventIn, sessionsOf, raftMonitoring, logOnDisk } from "./observers.ts";
-export {
-  raftSafety,
-  electionSafety,
-  freshReads,
-  leaderAppendOnly,
-  leaderCompleteness,
-  logMatching,
-} from "./safety/index.ts";
+export { raftSafety } from "./safety/index.ts";
 export { electionModel, type ElectionBounds, raftModel, type RaftBounds } from "./model.ts";

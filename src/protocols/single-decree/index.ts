@@ -25,15 +25,9 @@ export {
 } from "./proposer.ts";
 export { type LearnerState, type BallotVotes, type LearnerRole, learnerRole } from "./learner.ts";
 export { singleDecree, propose } from "./node.ts";
-export {
-  type RetryPolicy,
-  randomisedBackoff,
-  type FixedRule,
-  fixedBackoff,
-  doublingBackoff,
-} from "./retry.ts";
+export { type RetryPolicy, randomisedBackoff, fixedBackoff, doublingBackoff } from "./retry.ts";
 export type { SingleDecree, NodeState, PersistentState, Configuration, Roles } from "./vocabulary.ts";
-export { singleDecreeMessages, singleDecreePhrases } from "./phrases.ts";
+export { singleDecreePhrases } from "./phrases.ts";
 export { singleDecreeSafety, voteIn, singleDecreeMonitoring } from "./observers.ts";
 export { duelModel, type DuelBounds, type Timeouts } from "./duel-model.ts";
 export {

@@ -1,5 +1,4 @@
 export { type TwoPhaseCommitOptions, twoPhaseCommit } from "./node.ts";
-export { twoPhaseCommitPhrases } from "./phrases.ts";
 export type {
   TwoPhaseCommit,
   Message,

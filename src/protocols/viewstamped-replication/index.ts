@@ -1,4 +1,3 @@
-export type { ClientCommand, Execute, Executed, Session } from "../core/index.ts";
 export type {
   ViewNumber,
   OpNumber,
@@ -18,8 +17,8 @@ export type {
   Application,
   Decision,
 } from "./messages.ts";
-export { viewstampedReplication, blank } from "./node.ts";
-export { defaultRules, execute } from "./rules.ts";
+export { viewstampedReplication } from "./node.ts";
+export { defaultRules } from "./rules.ts";
 export {
   type ViewstampedReplication,
   type ReplicaState,
@@ -33,16 +32,6 @@ export {
   type RecoveryQuestion,
   type Configuration,
   type Timing,
-  type Settings,
-  type NodeSettings,
-  type StepResult,
-  type Action,
-  primaryOf,
-  sendToOthers,
-  send,
-  viewChangeTimer,
-  heartbeatTimer,
 } from "./vocabulary.ts";
-export { replicationMessages, replicationPhrases } from "./phrases.ts";
 export { logEventIn, sessionsOf, replicationMonitoring } from "./observers.ts";
 export { replicationModel, type ReplicationBounds } from "./model.ts";

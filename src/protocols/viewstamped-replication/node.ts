@@ -250,6 +250,6 @@ function onRecoveryResponse(
   );
 }
 
-export function blank<S, C, R>(service: StateMachine<S, C, R>): Application<S, R> {
+function blank<S, C, R>(service: StateMachine<S, C, R>): Application<S, R> {
   return { commitNumber: 0, ...initialCopy(service) };
 }

@@ -56,7 +56,7 @@ function recovers({ responses, failures, view: known }: RecoveryQuestion): Recov
 }
 
 /** Executes the next operation, unless the client-table shows that it was executed before. */
-export function execute<S, C, R>(
+function execute<S, C, R>(
   application: Application<S, R>,
   operation: ClientCommand<C>,
   machine: StateMachine<S, C, R>,

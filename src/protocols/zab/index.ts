@@ -1,4 +1,3 @@
-export type { ClientCommand, Execute, Executed, Session } from "../core/index.ts";
 export {
   type Message,
   type Notification,
@@ -22,11 +21,9 @@ export {
   type Epoch,
   type Zxid,
   compareZxids,
-  noZxid,
-  formatZxid,
 } from "./messages.ts";
-export { zab, blank } from "./node.ts";
-export { defaultRules, execute } from "./rules.ts";
+export { zab } from "./node.ts";
+export { defaultRules } from "./rules.ts";
 export {
   type Zab,
   type ProcessState,
@@ -39,15 +36,6 @@ export {
   type Rules,
   type Configuration,
   type Timing,
-  type Settings,
-  type NodeSettings,
-  type StepResult,
-  type Action,
-  sendToOthers,
-  send,
-  electionTimer,
-  heartbeatTimer,
 } from "./vocabulary.ts";
-export { zabMessages, zabPhrases } from "./phrases.ts";
-export { logEventIn, sessionsOf, zabMonitoring, historyOnDisk } from "./observers.ts";
+export { logEventIn, sessionsOf, zabMonitoring } from "./observers.ts";
 export { zabModel, type ZabBounds } from "./model.ts";

@@ -201,6 +201,6 @@ function onCepoch(
   }
 }
 
-export function blank<S, C, R>(service: StateMachine<S, C, R>): Replica<S, R> {
+function blank<S, C, R>(service: StateMachine<S, C, R>): Replica<S, R> {
   return { delivered: 0, ...initialCopy(service) };
 }

@@ -1,8 +1,8 @@
-import { itemsFrom, majority, nodes, type Ballot, type NodeId } from "../core/index.ts";
+import { majority, nodes, type Ballot, type NodeId } from "../core/index.ts";
 import { commandLens, commandSessions, messageLens } from "../core/parts.ts";
 import type { Decision, Message } from "./messages.ts";
 import { zabMessages } from "./phrases.ts";
-import type { PersistentState, Zab } from "./vocabulary.ts";
+import type { Zab } from "./vocabulary.ts";
 
 /** Maps a decision to a log event, for the properties of replicated logs. A position in the history is a slot. */
 export function logEventIn<S, C, R>(decision: Decision<S, C, R>) {
@@ -56,17 +56,4 @@ export function zabMonitoring<S, C, R>(processes: number) {
     votesSilently: true,
     refusal: () => null,
   };
-}
-
-/** Converts a process's persisted history for the figures, with each zxid in the place of a ballot. */
-export function historyOnDisk<S, C, R>({
-  log,
-  logStart: start,
-}: Pick<PersistentState<S, C, R>, "log" | "logStart">) {
-  const entries = itemsFrom(log, start).map(({ index: slot, item: { zxid, command } }) => ({
-    slot,
-    ballot: { round: zxid.epoch, node: zxid.counter },
-    commands: [command.command],
-  }));
-  return { start, entries };
 }

@@ -73,7 +73,7 @@ function deliversNext({ log, length, replica: { delivered } }: ProcessState, com
 }
 
 /** Executes the next transaction. */
-export function execute<S, C, R>(
+function execute<S, C, R>(
   replica: Replica<S, R>,
   command: ClientCommand<C>,
   machine: StateMachine<S, C, R>,

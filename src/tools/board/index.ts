@@ -15,7 +15,6 @@ export {
   type BoardSheet,
   type SheetBallots,
   type SheetSetting,
-  type SheetTarget,
 } from "./sheet.ts";
 export { firstTaps, tapsIn, withTap, isCopyOf, without } from "./taps.ts";
 export { boardView, disksIn, layOutBoard, withPointer, type BoardView, type Pointer } from "./view.ts";

@@ -20,7 +20,7 @@ import {
   type Protocol,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
-import { frameLocations, findConflictMarker } from "../../text/index.ts";
+import { frameLocations, findConflictMarker, withUpgradeHint } from "../../text/index.ts";
 
 /** A user's file cannot be loaded or lacks something. The message is a sentence that says what. */
 export class FileError extends Error {
@@ -52,7 +52,7 @@ async function importOf(path: string, load: () => Promise<unknown>): Promise<Exp
     if (error instanceof LimitError || error instanceof AccessError)
       throw new FileError(error.message, { cause: error });
     if (error instanceof SyntaxError) rejectConflict(path, error);
-    const why = error instanceof Error ? error.message : `it throws ${formatValue(error)}`;
+    const why = error instanceof Error ? withUpgradeHint(error.message) : `it throws ${formatValue(error)}`;
     throw new FileError(`${path} cannot be loaded: ${lineOf(error)}${why}`, { cause: error });
   }
 }

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { milliseconds, minutes } from "../../../src/protocols/core/index.ts";
-import { bmcCommit } from "../../../src/api/scenarios.ts";
+import { bmcCommit } from "../../support/fixtures/scenarios/votes.ts";
 import { bmcDuel, crash, leaderCrash, retryImmediately } from "../../../src/course/scenarios/index.ts";
-import { resolutions } from "../../../src/api/deprecated/scenarios/byzantine/resolutions.ts";
-import { bmcMeeting } from "../../../src/api/deprecated/scenarios/paxos/meeting.ts";
-import { naiveTwoPhaseCommit } from "../../../src/api/deprecated/scenarios/voting/naive.ts";
+import { resolutions } from "../../support/fixtures/scenarios/byzantine/resolutions.ts";
+import { bmcMeeting } from "../../support/fixtures/scenarios/paxos/meeting.ts";
+import { naiveTwoPhaseCommit } from "../../support/fixtures/scenarios/voting/naive.ts";
 import type { Run } from "../../../src/engine/sim/index.ts";
 
 type Outcome = Pick<Run<never>, "ended" | "steps" | "explanation">;

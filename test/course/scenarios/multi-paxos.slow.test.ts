@@ -1,31 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { noOp } from "../../../src/protocols/multi-paxos/index.ts";
 import { bmcLedgerStorm, bmcUnheardPayments, firstBadNight } from "../../../src/course/scenarios/index.ts";
-import { bmcCutOff } from "../../../src/api/deprecated/scenarios/multi-paxos/payments.ts";
-import { searchSeeds } from "../../../src/api/deprecated/scenarios/search-seeds.ts";
-
-describe("bmcCutOff: Multi-Paxos with a partitioned leader", () => {
-  it("all replicas converge, and every client gets one response", () => {
-    const { summary, run } = bmcCutOff.run();
-    expect(run.violation).toBeNull();
-    expect(summary).toMatchObject({ applied: [8, 8, 8, 8, 8], left: [0, 0, 0, 0, 0] });
-    expect(summary.ballotsLed[0]).toBe("1.0");
-    expect(new Set(summary.answers.map(({ client }) => client)).size).toBe(7);
-    expect(summary.answers).toHaveLength(7);
-    expect(summary.answers.at(-1)).toEqual({ client: 5, result: "refused" });
-  });
-
-  it("a retried command takes an extra slot but is executed once", () => {
-    const { summary, run } = bmcCutOff.run({ asksAgain: true });
-    expect(run.violation).toBeNull();
-    expect(summary).toMatchObject({ applied: [9, 9, 9, 9, 9], left: [0, 0, 0, 0, 0] });
-  });
-
-  it("a new leader that ignores the votes in promises violates log agreement", () => {
-    const { run } = bmcCutOff.run({ rules: { adopts: () => noOp } });
-    expect(run.violation).toMatchObject({ property: "log agreement" });
-  });
-});
+import { searchSeeds } from "../../support/fixtures/scenarios/search-seeds.ts";
 
 describe("bmcLedgerStorm: Multi-Paxos under random faults", () => {
   it.each([3, 5])("%i replicas stay safe, and all make progress once the faults end", (members) => {

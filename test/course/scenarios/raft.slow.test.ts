@@ -11,11 +11,7 @@ import {
   raftFigure8,
   twoChangesScene,
 } from "../../../src/course/scenarios/index.ts";
-import { bmcDeadMember } from "../../../src/api/deprecated/scenarios/raft/dead-member.ts";
-import { bmcMaintenance } from "../../../src/api/deprecated/scenarios/raft/maintenance.ts";
-import { bmcReadIndex } from "../../../src/api/deprecated/scenarios/raft/read-index.ts";
-import { strangerScene } from "../../../src/api/deprecated/scenarios/raft/scenes.ts";
-import { milliseconds, seconds, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
+import { seconds, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import { playbackOf } from "../../../src/figures/player/player.ts";
 import type { Scene } from "../../../src/figures/scene/index.ts";
 import { choicesIn } from "./support.ts";
@@ -102,48 +98,6 @@ describe("figure 8 with a leader that commits an earlier term's entry by countin
   });
 });
 
-it("ReadIndex reads are linearizable without disk writes; local reads are cheaper but are not", () => {
-  const [log, readIndex, ownCopy] = (["log", "ReadIndex", "own copy"] as const).map(
-    (by) => bmcReadIndex.run({ by }).summary,
-  );
-  expect(log).toMatchObject({ isLinearizable: true, answeredInFlood: 0 });
-  expect(log!.writesPerRead).toBeGreaterThan(2);
-  expect(readIndex).toMatchObject({ isLinearizable: true, answeredInFlood: 0, writesPerRead: 0 });
-  expect(ownCopy!.isLinearizable).toBe(false);
-  // Nobody would take the risk for a way that costs more.
-  expect(ownCopy!.messagesPerRead).toBeLessThan(readIndex!.messagesPerRead / 2);
-});
-
-it.each([1, 2, 3])(
-  "leadership transfer before a shutdown keeps client waits under 50 ms (seed %i)",
-  (seed) => {
-    expect(bmcMaintenance.run({ seed }).summary.longestWait).toBeLessThan(milliseconds(50));
-    expect(bmcMaintenance.run({ seed, handsOver: false }).summary.longestWait).toBeGreaterThan(
-      milliseconds(200),
-    );
-  },
-);
-
-describe("bmcDeadMember: replacing a crashed Raft member", () => {
-  it.each([true, false])("removing it first causes no outage (learner: %s)", (learnsFirst) => {
-    const { longestWait, members } = bmcDeadMember.run({ learnsFirst }).summary;
-    expect(longestWait).toBeLessThan(milliseconds(50));
-    expect(members).toEqual(["Bandra", "Kurla", "Dadar"]);
-  });
-
-  it("adding a voter first blocks clients while it catches up, or forever if it is unreachable", () => {
-    const hasty = { removesFirst: false, learnsFirst: false };
-    expect(bmcDeadMember.run(hasty).summary.longestWait).toBeGreaterThan(milliseconds(500));
-    const stuck = bmcDeadMember.run({ ...hasty, isDadarThere: false }).summary;
-    expect(stuck).toEqual({ longestWait: Infinity, members: ["Bandra", "Kurla", "Andheri"] });
-  });
-
-  it("adding an unreachable learner blocks no client", () => {
-    const { longestWait } = bmcDeadMember.run({ removesFirst: false, isDadarThere: false }).summary;
-    expect(longestWait).toBeLessThan(milliseconds(50));
-  });
-});
-
 describe("bmcLostMajority: Raft permanently loses a majority", () => {
   it("no client is served until a configuration is forced", () => {
     expect(bmcLostMajority.run({ isForced: false }).summary.paidInAndheri).toBe(0);
@@ -185,13 +139,6 @@ describe("in the interactive scenes, a Raft server", () => {
       "Remove Colaba": "good",
       "Remove Dadar": "broken",
       "Add Worli as a voter": "broken",
-    });
-  });
-
-  it("must vote for a candidate that it does not know", () => {
-    expect(verdictsOf(strangerScene())).toEqual({
-      "Vote for Dadar": "good",
-      "Ignore Dadar from now on: it is not a member": "broken",
     });
   });
 

@@ -5,10 +5,6 @@ import {
   leaseModel,
   staleReadMoments,
 } from "../../../src/course/scenarios/index.ts";
-import { bmcReadStorm } from "../../../src/api/deprecated/scenarios/reads/fault-run.ts";
-import { leaseByCount, leaseOnWorstClocks } from "../../../src/api/deprecated/scenarios/reads/leases.ts";
-import { floodAnswers } from "../../../src/api/scenarios.ts";
-import { milliseconds } from "../../../src/protocols/core/index.ts";
 import { verify } from "../../../src/tools/verify/index.ts";
 
 const [bandra, kurla] = [0, 1];
@@ -108,51 +104,6 @@ describe("leases and promises in real time", () => {
     expect(Math.max(...inFlood)).toBeLessThan(lease.until);
     expect(Math.max(...inFlood)).toBeGreaterThan(lease.until - 20_000);
   });
-});
-
-describe("a partitioned leader", () => {
-  it.each(["log", "quorum"] as const)("serves no reads by %s", (by) => {
-    expect(floodAnswers(bmcStaleRead.run({ by }).summary)).toEqual({
-      inFlood: 0,
-      whileKurlaLeads: 0,
-      stale: 0,
-    });
-  });
-
-  it("serves lease reads, but none after its successor is elected", () => {
-    expect(floodAnswers(sound).inFlood).toBeGreaterThan(0);
-    expect(floodAnswers(sound)).toMatchObject({ whileKurlaLeads: 0, stale: 0 });
-  });
-
-  it("serves stale reads after its successor is elected if its lease lasts too long", () => {
-    const { inFlood, whileKurlaLeads, stale } = floodAnswers(slow);
-    expect(stale).toBeGreaterThan(0);
-    expect(whileKurlaLeads).toBeGreaterThanOrEqual(stale);
-    expect(inFlood).toBeGreaterThan(whileKurlaLeads);
-  });
-});
-
-it("bmcReadStorm passes correct leases under clock drift, and exposes one timed from the reply", () => {
-  const { problem, byLease } = bmcReadStorm.run({ seed: 4 }).summary;
-  expect(problem).toBeNull();
-  expect(byLease).toBeGreaterThan(20);
-  const rules = { leaseFrom: (_sentAt: number, answeredAt: number) => answeredAt };
-  expect(bmcReadStorm.run({ seed: 4, rules }).summary.problem).toContain("No order of the calls explains");
-});
-
-const patience = milliseconds(200);
-
-it("leaseByCount: a lease timed from the reply outlasts the follower's promise", () => {
-  const times = { sentAt: 0, heardAt: milliseconds(60), answeredAt: milliseconds(120), patience };
-  const { spans, faults } = leaseByCount(times);
-  const wrong = spans.filter(({ kind }) => faults.includes(kind));
-  expect(wrong).toMatchObject([{ from: milliseconds(260), until: milliseconds(320) }]);
-});
-
-it("leaseOnWorstClocks: with a margin, a slow clock's lease ends with a fast clock's promise", () => {
-  const { spans } = leaseOnWorstClocks(patience, 0.05);
-  const [promise, careful] = [spans[0], spans.at(-1)];
-  expect(careful?.until).toBeCloseTo(promise?.until ?? 0);
 });
 
 it("leaseModel holds for a lease timed from the heartbeat, with a margin for clock drift", async () => {

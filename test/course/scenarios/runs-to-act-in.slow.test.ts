@@ -1,7 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { milliseconds, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import { fastPaxosPhrases } from "../../../src/protocols/fast-paxos/index.ts";
-import { noOp } from "../../../src/protocols/multi-paxos/index.ts";
 import type { Run } from "../../../src/engine/sim/index.ts";
 import { player, type PlayerOptions } from "../../../src/figures/player/index.ts";
 import {
@@ -11,9 +10,7 @@ import {
   busyLeader,
   lastOfEachProposer,
   lateWard,
-  lateYesScene,
   lostCoordinator,
-  naiveBatching,
   smallQuorums,
   takeover,
   threeWards,
@@ -21,28 +18,6 @@ import {
   twoPayments,
   unheardVotes,
 } from "../../../src/course/scenarios/index.ts";
-import {
-  onlyDadarHasPrepared,
-  twoOrders,
-} from "../../../src/api/deprecated/scenarios/byzantine/lying-primary.ts";
-import {
-  resolutions,
-  resolutionProtocol,
-} from "../../../src/api/deprecated/scenarios/byzantine/resolutions.ts";
-import {
-  askedAgain,
-  successor,
-  takesCopiesForNew,
-} from "../../../src/api/deprecated/scenarios/multi-paxos/three-wards.ts";
-import {
-  fourWards,
-  halfHeardRound,
-  secondPlan,
-} from "../../../src/api/deprecated/scenarios/fast-paxos/fast-round.ts";
-import { leaseScene } from "../../../src/api/deprecated/scenarios/reads/scenes.ts";
-import { liarsTable, quorumSizesTable } from "../../../src/api/deprecated/scenarios/quorums.ts";
-import { lostSlot, threeDesks } from "../../../src/api/scenarios.ts";
-import { soundRules } from "../../../src/protocols/pbft/index.ts";
 import { choicesIn } from "./support.ts";
 
 /** What comes of each choice at the first question; the protocol's own is called "rule". */
@@ -65,37 +40,9 @@ describe("the ending of an interactive run", () => {
       rule: expect.stringMatching(/^good: .*refuses your client’s request/),
     });
   });
-
-  it("reports a client whose read is unanswered", () => {
-    const [lease, late] = [leaseScene(), lateYesScene()];
-    expect(endingsOf(lease.run, { you: lease.you, ask: lease.ask })["rule"]).toMatch(
-      /^good: .* Client \d is still waiting\.$/,
-    );
-    expect(endingsOf(late.run, { you: late.you, ask: late.ask })["Do nothing"]).toMatchInlineSnapshot(
-      `"undecided: Client 1 never gets a response."`,
-    );
-  });
 });
 
 describe("interactive Multi-Paxos runs", () => {
-  it("a leader that ignores the votes in promises loses an acknowledged command", () => {
-    const clean = threeWards({ adopts: () => noOp });
-    const ask = [{ on: { kind: "promise" }, choices: { "start clean": clean } }];
-    expect(endingsOf(successor(), { you: "Kurla", ask })).toMatchObject({
-      rule: good,
-      "start clean": expect.stringMatching(/^broken: Bandra has acknowledged the payment of 80 in slot 2/),
-    });
-  });
-
-  it("a retried request must be answered without being executed again", () => {
-    const ask = [{ on: { kind: "execute" }, choices: { pay: takesCopiesForNew } }];
-    expect(endingsOf(askedAgain(), { you: "Kurla", ask })).toEqual({
-      rule: "good: Client 2 gets its response after 50 ms.",
-      pay: "broken: Kurla has paid client 2 a second time.",
-      "Do nothing": "undecided: Client 2 never gets a response.",
-    });
-  });
-
   it("an acceptor that reports only each proposer's last proposal violates safety", () => {
     const ask = [{ on: { kind: "prepare" }, choices: { "the last": threeWards(lastOfEachProposer) } }];
     expect(endingsOf(unheardVotes(), { you: "Andheri", ask })).toMatchObject({
@@ -120,37 +67,6 @@ describe("interactive Multi-Paxos runs", () => {
       expect(Object.values(endingsOf(busyLeader(), { you: "Kurla", ask }))).toContainEqual(
         expect.stringMatching(/when following the protocol/),
       );
-  });
-
-  it("a batcher that clears its queue after any decision leaves a client unanswered", () => {
-    const ask = [{ on: { kind: "accepted" }, nth: 2, choices: { clear: threeDesks(naiveBatching) } }];
-    expect(endingsOf(lostSlot(), { you: "Bandra", ask })).toMatchObject({
-      rule: expect.stringMatching(/^good: Every client/),
-      clear: "undecided: Client 0 never gets a response.",
-    });
-  });
-});
-
-describe("interactive Fast Paxos runs", () => {
-  const phrases = fastPaxosPhrases;
-
-  it("voting twice in a fast round violates safety", () => {
-    const ask = [
-      { on: { kind: "proposal", value: "drains" }, choices: { vote: fourWards({ mayVote: () => true }) } },
-    ];
-    expect(endingsOf(secondPlan(), { you: "Kurla", phrases, ask })).toEqual({
-      rule: "good: The Mayor decides: roads.",
-      vote: broken,
-    });
-  });
-
-  it("the coordinator must pick the value that may have been chosen", () => {
-    const roads = fourWards({ pick: () => ({ kind: "value", value: "roads" }) });
-    const ask = [{ on: "retry", choices: { roads } }];
-    expect(endingsOf(halfHeardRound(), { you: "the Mayor", phrases, ask })).toMatchObject({
-      rule: "good: The Mayor decides: drains.",
-      roads: broken,
-    });
   });
 });
 
@@ -183,30 +99,6 @@ describe("one wrong choice by a node violates safety", () => {
       ],
     });
     expect(ends).toMatchObject({ rule: good, deny: broken });
-  });
-
-  it("in PBFT, if it executes what is only prepared, or only ordered", () => {
-    const early = endingsOf(resolutions.run(onlyDadarHasPrepared).run, {
-      you: "Dadar",
-      ask: [
-        {
-          on: { kind: "prepare" },
-          choices: { execute: resolutionProtocol({ mayExecute: soundRules<string>().isPrepared }) },
-        },
-      ],
-    });
-    expect(early).toMatchObject({ rule: good, execute: broken });
-    const ordered = endingsOf(resolutions.run(twoOrders).run, {
-      you: "Kurla",
-      ask: [
-        {
-          on: { kind: "prepare" },
-          right: "wait",
-          choices: { execute: resolutionProtocol({ isPrepared: () => true, mayExecute: () => true }) },
-        },
-      ],
-    });
-    expect(ordered).toEqual({ rule: good, execute: broken });
   });
 
   it("in HotStuff, if it votes in spite of its lock", () => {
@@ -245,21 +137,5 @@ describe("one wrong choice by a node violates safety", () => {
     );
     expect(yes).toMatchObject({ rule: good, pay: good, refuse: broken });
     expect(nothing).toMatchObject({ rule: good, pay: broken, refuse: good });
-  });
-});
-
-describe("quorum tables computed by brute force", () => {
-  it("liarsTable shows that n nodes tolerate ⌊(n − 1) / 3⌋ Byzantine faults", () => {
-    expect(liarsTable().map((row) => row["tolerated liars, by trying all groups"])).toEqual([
-      0, 0, 0, 1, 1, 1, 2, 2, 2, 3,
-    ]);
-  });
-
-  it("quorumSizesTable shows sizes as safe exactly if the two phases' quorums intersect", () => {
-    expect(quorumSizesTable().map((row) => Object.values(row).slice(1))).toEqual([
-      ["two values chosen", "two values chosen", "safe"],
-      ["two values chosen", "safe", "safe"],
-      ["safe", "safe", "safe"],
-    ]);
   });
 });

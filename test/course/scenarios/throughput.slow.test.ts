@@ -1,17 +1,12 @@
 import { describe, expect, it } from "vitest";
-import { milliseconds, sameData, seconds } from "../../../src/protocols/core/index.ts";
-import { deskEvenings } from "../../../src/api/scenarios.ts";
+import { milliseconds, seconds } from "../../../src/protocols/core/index.ts";
 import {
-  naiveBatching,
   saturate,
   storage,
   throughputDefaults,
   type ThroughputOptions,
 } from "../../../src/course/scenarios/index.ts";
-import { rivalDesks } from "../../../src/api/deprecated/scenarios/rival-desks.ts";
 import { json, messagePack } from "../../../src/engine/wire/index.ts";
-import { soundBatching, type Batch } from "../../../src/protocols/leaderless-log/index.ts";
-import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 
 const free = { handle: 0, send: 0, persist: 0 };
 const brief = { length: milliseconds(100), warmUp: milliseconds(50) };
@@ -152,58 +147,4 @@ it("storing one promise for all slots takes less space than one per slot", () =>
 it("a journal write is a small fraction of the log's size", () => {
   expect(whole.journalled / whole.writes).toBeLessThan(1_000);
   expect(whole.journalled / whole.writes).toBeLessThan(whole.samples.at(-1)!.compact / 20);
-});
-
-describe.each(seedsUpTo(10))(
-  "rivalDesks: two batching proposers, one temporarily partitioned (seed %i)",
-  (seed) => {
-    const { run, summary, trace } = rivalDesks.run({ seed });
-
-    it("every command is executed once and in client order, although batches lose their slots", () => {
-      const { lost, doubled, overtaken, settled, asked, executed } = summary;
-      expect({ lost, doubled, overtaken }).toEqual({ lost: [], doubled: [], overtaken: [] });
-      expect(executed).toBe(asked);
-      expect(settled.filter(({ mine, chosen }) => mine.desk !== chosen.desk).length).toBeGreaterThan(5);
-      expect(run.ended).toBe("quiet");
-    });
-
-    it("all nodes apply the same batch in each slot", () => {
-      const log: Batch[] = [];
-      for (const event of trace.events) {
-        if (event.kind !== "decide" || event.decision.kind !== "applied") continue;
-        const { slot, batch } = event.decision;
-        log[slot] ??= batch;
-        expect(sameData(log[slot], batch)).toBe(true);
-      }
-      expect(log.length).toBe(summary.slots);
-    });
-  },
-);
-
-it("naiveBatching loses the commands of a batch that loses its slot", () => {
-  const { lost, settled } = rivalDesks.run({ batching: naiveBatching, trace: "off" }).summary;
-  const dropped = settled
-    .filter(({ mine, chosen }) => !sameData(mine, chosen))
-    .flatMap(({ mine }) => mine.commands);
-  expect(dropped.length).toBeGreaterThan(0);
-  for (const { client, number } of dropped) {
-    expect(lost).toContainEqual(expect.objectContaining({ client, number }));
-  }
-});
-
-it("a batcher that requeues but lets a client's later commands go ahead breaks client order", () => {
-  const hasty = {
-    ...soundBatching,
-    nextBatch: (desk: Parameters<typeof soundBatching.nextBatch>[0]) =>
-      desk.underWay.length < desk.window ? desk.queue.slice(0, desk.size) : [],
-  };
-  const { overtaken, lost } = rivalDesks.run({ batching: hasty, trace: "off" }).summary;
-  expect(overtaken.length).toBeGreaterThan(0);
-  expect(lost).toEqual([]);
-});
-
-it("deskEvenings counts every displaced command of naiveBatching as never executed", () => {
-  const evenings = deskEvenings(naiveBatching);
-  expect(evenings["in a batch that lost its slot"]).toBeGreaterThan(0);
-  expect(evenings["of these, never executed"]).toBe(evenings["in a batch that lost its slot"]);
 });

@@ -35,19 +35,11 @@ function owners(options: DoubleSpendOptions) {
 }
 
 describe("a double-spent coin during a partition", () => {
-  it("has one owner with quorums above two thirds, despite a Byzantine validator", () => {
-    expect(owners({ isKurlaLying: true })).toEqual({ apart: ["Bandra"], end: ["Bandra"] });
-  });
-
   it("has no new owner until the partition heals if neither side has two thirds", () => {
     expect(owners({})).toEqual({ apart: [], end: ["Andheri"] });
   });
 
-  it("has two owners permanently with majority quorums and a Byzantine validator", () => {
-    expect(owners({ rule: 6, isKurlaLying: true })).toEqual({
-      apart: ["Bandra", "Andheri"],
-      end: ["Bandra", "Andheri"],
-    });
+  it("has one owner with majority quorums", () => {
     expect(owners({ rule: 6 }).end).toHaveLength(1);
   });
 

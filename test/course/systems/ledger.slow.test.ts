@@ -11,7 +11,7 @@ import {
   type Ledger,
   type Transfer,
 } from "../../../src/course/systems/ledger/index.ts";
-import { audit, bankStorm, entriesIn } from "../../../src/api/deprecated/systems/ledger.ts";
+import { audit, bankStorm, entriesIn } from "../../support/fixtures/systems/ledger.ts";
 import * as solution from "../../../solutions/ledger/ledger.ts";
 import { crash, restart, submit } from "../../../src/course/scenarios/schedule.ts";
 import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";

@@ -159,16 +159,21 @@ export async function entryPointPage(specifier: string): Promise<string> {
 }
 
 export function apiPage(): string {
-  const rows = specifiers.map((specifier) => {
+  const first = ["core", "sim", "check", "verify", "properties", "figures"].map((name) => `paxoslab/${name}`);
+  const rowOf = (specifier: string): string => {
     const page = basename(specifier);
     return `| [\`${specifier}\`](api/${page}.md) | ${exampleOf(page).summary} |`;
-  });
+  };
+  const tableOf = (some: readonly string[]): string =>
+    ["| import from | contents |", "|---|---|", ...some.map(rowOf)].join("\n");
   return [
     "# The supported API",
-    "With these entry points you write a protocol, and then simulate, verify, draw and measure it. Each page begins with a complete example. The entry point\n`paxoslab` combines `core`, `properties` and `sim`.",
-    ["| import from | contents |", "|---|---|", ...rows].join("\n"),
+    "With these six entry points you write a protocol, and then simulate, verify and draw it. Each page begins with a complete example. The entry point\n`paxoslab` combines `core`, `properties` and `sim`.",
+    tableOf(first),
+    "The others add further tools, and the protocols of the course.",
+    tableOf(specifiers.filter((specifier) => !first.includes(specifier))),
     "All data is immutable, so the signatures leave out `readonly` before a field. They also leave out fields that only the package itself uses; if a type shows no\nfields, pass its values on without looking inside.",
-    "The package exports further names, which keep working but are documented only in your editor. Some are material for the lessons, such as `paxoslab/levels`\nand `paxoslab/systems/etcd`. The rest remain from earlier releases, and are marked either `@deprecated`, with the name to use instead if there is one, or `@internal`.",
+    "The lessons and exercises import further names, such as those of `paxoslab/levels` and `paxoslab/systems/etcd`, which are documented only in your editor.\n[The upgrade notes](../upgrading.md) say which names later releases keep.",
   ].join("\n\n");
 }
 

@@ -14,7 +14,7 @@ import {
   type Model,
   type SavedSearch,
 } from "../../../src/engine/check/index.ts";
-import { exploreMessageSet } from "../../../src/api/deprecated/check.ts";
+import { exploreMessageSet } from "../../support/fixtures/check.ts";
 import { choose, type Effect, type Input, type Property } from "../../../src/protocols/core/index.ts";
 import { linearizability, register } from "../../../src/protocols/properties/index.ts";
 import { pinger } from "./pinger.ts";

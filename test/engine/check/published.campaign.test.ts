@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { explore } from "../../../src/engine/check/index.ts";
-import { exploreMessageSet } from "../../../src/api/deprecated/check.ts";
+import { exploreMessageSet } from "../../support/fixtures/check.ts";
 import { messageSetPaxos } from "../../../src/protocols/message-set-paxos/index.ts";
 import { registerPaxos } from "../../../src/protocols/register-paxos/index.ts";
 

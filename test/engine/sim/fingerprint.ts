@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { majority, milliseconds, nodes } from "../../../src/protocols/core/index.ts";
 import { singleDecree } from "../../../src/protocols/single-decree/index.ts";
 import { drawStorm, formatTrace, unreliableNetwork, type Latency } from "../../../src/engine/sim/index.ts";
-import { weather } from "../../../src/api/sim.ts";
+import { runStorm } from "../../../src/engine/sim/storm.ts";
 import { storms, systemUnderTest } from "../../protocols/conformance/consensus.ts";
 import { paxosCandidate } from "../../protocols/conformance/single-decree.ts";
 
@@ -31,7 +31,7 @@ export function fingerprint(seed: number): string {
   for (let nth = 0; nth < 10; nth++) {
     hash.update(
       formatTrace(
-        weather(systemUnderTest(candidate), drawStorm({ ...storms(candidate), network }, 10 * seed + nth))
+        runStorm(systemUnderTest(candidate), drawStorm({ ...storms(candidate), network }, 10 * seed + nth))
           .trace,
       ),
     );

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { bmcStorm } from "../../../src/api/deprecated/scenarios/paxos/fault-run.ts";
-import { bmcTakeover } from "../../../src/api/deprecated/scenarios/paxos/takeover.ts";
+import { bmcStorm } from "../../support/fixtures/scenarios/paxos/fault-run.ts";
+import { bmcTakeover } from "../../support/fixtures/scenarios/paxos/takeover.ts";
 import {
   at,
   calmNetwork,
@@ -12,7 +12,6 @@ import {
   whoSent,
   type Scheduled,
 } from "../../../src/engine/sim/index.ts";
-import { narrate } from "../../../src/api/deprecated/sim.ts";
 import { majority, milliseconds, nodes } from "../../../src/protocols/core/index.ts";
 import {
   propose,
@@ -137,40 +136,6 @@ describe("tell (narration of a trace)", () => {
       for (const effect of effects) expect(effect).toMatchObject({ node: (input as { node: number }).node });
     }
   });
-});
-
-it("narrate lists deliveries, drops and crashes with their times", () => {
-  const { trace } = simulate<SingleDecree<string>>({
-    protocol: singleDecree({ quorums: majority(nodes(2)) }),
-    nodes: ["Bandra", "Kurla"],
-    seed: 1,
-    network: { ...calmNetwork, latency: { kind: "constant", latency: milliseconds(10) } },
-    schedule: [propose(0, "drains"), { at: milliseconds(25), action: { kind: "crash", node: 1 } }],
-    untilTime: milliseconds(40),
-  });
-  expect(narrate(trace)).toEqual([
-    "    0 µs  a client asks Bandra: propose (value “drains”)",
-    "    0 µs  Bandra → Bandra: prepare (ballot 1:0)",
-    "    0 µs  Bandra → Bandra: promise (ballot 1:0, accepted nothing)",
-    "   10 ms  Bandra → Kurla: prepare (ballot 1:0)",
-    "   20 ms  Kurla → Bandra: promise (ballot 1:0, accepted nothing)",
-    "   20 ms  Bandra → Bandra: accept (ballot 1:0, value “drains”)",
-    "   20 ms  Bandra → Bandra: accepted (ballot 1:0, value “drains”)",
-    "   25 ms  Kurla crashes",
-    "   30 ms  Bandra ⇥ Kurla: accept (ballot 1:0, value “drains”) (receiver down)",
-    "   30 ms  Bandra ⇥ Kurla: accepted (ballot 1:0, value “drains”) (receiver down)",
-  ]);
-});
-
-it("narrate shows a send that is the last event of a trace", () => {
-  const { trace } = simulate<SingleDecree<string>>({
-    protocol: singleDecree({ quorums: majority([0]) }),
-    nodes: ["Bandra"],
-    seed: 1,
-    schedule: [propose(0, "drains")],
-  });
-  const events = trace.events.slice(0, trace.events.findIndex(({ kind }) => kind === "send") + 1);
-  expect(narrate({ ...trace, events }).at(-1)).toBe("    0 µs  Bandra sends: prepare (ballot 1:0)");
 });
 
 describe("trace queries", () => {

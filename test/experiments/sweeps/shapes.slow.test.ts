@@ -14,7 +14,6 @@ import {
   wireBytes,
   type PointSummary,
 } from "../../../src/experiments/sweeps/index.ts";
-import { saturation } from "../../../src/api/deprecated/experiments/saturation.ts";
 import { milliseconds } from "../../../src/protocols/core/index.ts";
 import { saturate } from "../../../src/course/scenarios/index.ts";
 
@@ -143,22 +142,6 @@ it("quorumLatency: a smaller phase 2 quorum speeds up phase 2 and slows down pha
   const [few, many] = summary.map(({ measures }) => measures);
   expect(few!.phase2Time.median!.high).toBeLessThan(many!.phase2Time.median!.low!);
   expect(few!.phase1.median!.low).toBeGreaterThan(many!.phase1.median!.high!);
-});
-
-it("saturation applies the load that is configured for each parameter value", () => {
-  const period = { warmUp: milliseconds(5), length: milliseconds(5) };
-  const { summary } = sweepHere(
-    saturation({
-      name: "batches",
-      question: "Do batches help?",
-      parameters: { batch: [1, 8] },
-      load: ({ batch }) => ({ ...period, clients: 50, window: 4, batch }),
-    }),
-    { seeds: 2 },
-  );
-  const [single, several] = summary.map(({ measures }) => measures);
-  expect(single?.inSlot.mean?.value).toBe(1);
-  expect(several?.throughput.mean?.value).toBeGreaterThan(2 * (single?.throughput.mean?.value ?? Infinity));
 });
 
 it("pipelineWindow measures the steady-state throughput of a wide window", () => {

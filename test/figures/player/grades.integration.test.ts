@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { playbackText } from "../../../src/figures/playback/html.ts";
 import { player, type PlayerOptions, type Moment } from "../../../src/figures/player/index.ts";
 import { lateCall, onlyWitness } from "../../../src/course/scenarios/index.ts";
-import { kurlaAmongTwo } from "../../../src/api/deprecated/scenarios/paxos/seats.ts";
+import { kurlaAmongTwo } from "../../support/fixtures/scenarios/paxos/seats.ts";
 import { unchanged } from "../../../src/protocols/core/index.ts";
 import type { SingleDecree } from "../../../src/protocols/single-decree/index.ts";
 import { playsOf } from "../../lessons/support/plays.ts";

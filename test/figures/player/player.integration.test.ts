@@ -8,10 +8,11 @@ import {
   steadyNetwork,
   twoPayments,
 } from "../../../src/course/scenarios/index.ts";
-import { bmcMeeting } from "../../../src/api/deprecated/scenarios/paxos/meeting.ts";
+import { bmcMeeting } from "../../support/fixtures/scenarios/paxos/meeting.ts";
 import { simulate } from "../../../src/engine/sim/index.ts";
-import { lying, withFaulty } from "../../../src/protocols/byzantine/index.ts";
-import { paxosLies } from "../../../src/api/deprecated/protocols/byzantine.ts";
+import { withFaulty } from "../../../src/protocols/byzantine/index.ts";
+import { lying } from "../../support/fixtures/protocols/lying.ts";
+import { paxosLies } from "../../support/fixtures/protocols/byzantine.ts";
 import { families, modelNamed } from "../../../src/protocols/models.ts";
 import { majority, milliseconds, nodes } from "../../../src/protocols/core/index.ts";
 import {

@@ -7,8 +7,8 @@ import {
   andheriWithReport,
   kurlaAmongTwo,
   kurlaAsWitness,
-} from "../../../src/api/deprecated/scenarios/paxos/seats.ts";
-import { yourVote } from "../../../src/api/deprecated/scenarios/voting/repaired-vote.ts";
+} from "../../support/fixtures/scenarios/paxos/seats.ts";
+import { yourVote } from "../../support/fixtures/scenarios/voting/repaired-vote.ts";
 import type { Trace } from "../../../src/engine/sim/index.ts";
 
 /** Plays a game with the given choice, and otherwise by the protocol. Returns the reveal, and the step that it marks. */

@@ -1,5 +1,4 @@
 import { describe, expect, it } from "vitest";
-import { formatDuration } from "../../../src/protocols/core/index.ts";
 import { distributionOf } from "../../../src/engine/monitoring/index.ts";
 import {
   alarmTimeline,
@@ -7,21 +6,17 @@ import {
   latencyHistogram,
   type ClusterRecord,
 } from "../../../src/figures/index.ts";
-import { availability } from "../../../src/api/deprecated/figures/plotly/availability.ts";
-import { latencyPercentiles } from "../../../src/api/figures.ts";
 import { leaderCrash, shrinkingCluster } from "../../../src/course/scenarios/index.ts";
 import { describeGallery, seriesOf } from "../support/charts.ts";
 import { sum } from "../../course/scenarios/support.ts";
 
-const { metrics, gap } = leaderCrash.run({ seed: 1, trace: "off" }).summary;
+const { metrics } = leaderCrash.run({ seed: 1, trace: "off" }).summary;
 const { alarms, dangers, until, judgements, leader } = shrinkingCluster.run({ seed: 1 }).summary;
 const rules = judgements.map(({ rule }) => rule);
 const { timeToDecide } = metrics.proposals;
 
 describeGallery({
   latencyHistogram: latencyHistogram(timeToDecide),
-  latencyPercentiles: latencyPercentiles({ "a crash": timeToDecide }),
-  availability: availability(metrics),
   alarmTimeline: alarmTimeline(alarms, dangers, until, rules),
 });
 
@@ -32,40 +27,8 @@ it("latencyHistogram counts every command and marks p50, p90 and p99", () => {
   expect(marks).toMatchObject([/^p50 /, /^p90 /, /^p99 /].map((pattern) => expect.stringMatching(pattern)));
 });
 
-it("latencyPercentiles plots quantile q at 1 / (1 − q), and the maximum at the sample count", () => {
-  const [curve] = seriesOf(
-    latencyPercentiles({ ten: distributionOf([1, 2, 3, 4, 5, 6, 7, 8, 9, 10].map((n) => n * 100)) }),
-  );
-  expect(curve?.x.map((x) => Math.round(x * 100) / 100)).toEqual([
-    1, 1.11, 1.25, 1.43, 1.67, 2, 2.5, 3.33, 5, 10, 10,
-  ]);
-  expect(curve?.y.at(-1)).toBeCloseTo(1_000, -1);
-});
-
-it("latencyHistogram and latencyPercentiles reject empty input", () => {
+it("latencyHistogram rejects empty input", () => {
   expect(() => latencyHistogram(distributionOf([]))).toThrow("the distribution is empty");
-  expect(() => latencyPercentiles({ idle: distributionOf([]) })).toThrow('"idle" is empty');
-  expect(() => latencyPercentiles({})).toThrow("at least one named distribution");
-});
-
-it("availability labels the outage's duration, the crashed leader and its successor", () => {
-  const names = ["Bandra", "Kurla", "Andheri", "Dadar", "Colaba"];
-  const figure = availability(metrics, { names });
-  const words = figure.layout.annotations?.map(({ text }) => text);
-  const [old, next] = metrics.leaders.reigns.map(({ node }) => names[node]);
-  expect(words?.slice(0, 4)).toEqual([
-    `no response for ${formatDuration(gap)}`,
-    `${old} leads`,
-    `${old} crashes`,
-    `${next} leads`,
-  ]);
-  const [line] = seriesOf(figure);
-  expect(sum(line!.y) * 0.05).toBeCloseTo(metrics.proposals.succeeded);
-});
-
-it("availability without a gap shades nothing", () => {
-  const quiet = { ...metrics, answers: { ...metrics.answers, longestSilence: { from: 0, to: 50_000 } } };
-  expect(availability(quiet).layout.shapes?.filter(({ type }) => type === "rect")).toEqual([]);
 });
 
 it("alarmTimeline shows one observer's actual state, its later alarm and its contact periods", () => {

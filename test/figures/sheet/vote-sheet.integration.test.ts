@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { voteSheet } from "../../../src/figures/index.ts";
 import { acceptorThatWrites } from "../../../src/course/scenarios/paxos/roles.ts";
 import { powerCut } from "../../../src/course/scenarios/paxos/failures.ts";
-import { scatteredVotes } from "../../../src/api/deprecated/scenarios/paxos/scripted-runs.ts";
+import { scatteredVotes } from "../../support/fixtures/scenarios/paxos/scripted-runs.ts";
 import { cloudburst } from "../../../src/course/scenarios/paxos/scripted-runs.ts";
 import { simulate, type Trace } from "../../../src/engine/sim/index.ts";
 import { flexible, majority, milliseconds, nodes } from "../../../src/protocols/core/index.ts";

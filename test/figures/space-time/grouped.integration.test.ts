@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { flightsOf, spaceTime } from "../../../src/figures/index.ts";
-import { bmcSplit } from "../../../src/api/deprecated/scenarios/paxos/meeting.ts";
+import { bmcSplit } from "../../support/fixtures/scenarios/paxos/meeting.ts";
 import { corporation, wardOf } from "../support/runs.ts";
 import { countOf, texts, tips } from "../support/svg.ts";
 

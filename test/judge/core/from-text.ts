@@ -6,7 +6,6 @@ import {
   anyPort,
   judge,
   Misbehaviour,
-  withFormerFeedback,
   type AnyExercise,
   type AnyPort,
   type JudgeOptions,
@@ -28,7 +27,7 @@ export async function judgedText(
   const port = anyPort(exercise.port);
   const prepared = prepareSubmission(text, port);
   if (prepared.kind === "fault") throw new Error(prepared.fault.sentence);
-  const { script, outside, hasFormerNames } = prepared;
+  const { script, outside } = prepared;
   const limits = limitsOf(exercise);
   const open = await openerOf(port, script);
   // The first question loads the module, so that a failure to load becomes a part of the verdict.
@@ -38,8 +37,7 @@ export async function judgedText(
       parseAnswer((current ??= open()).ask(JSON.stringify(question)), question.call, limits.answer),
     restart: () => void (current = null),
   };
-  const worded = hasFormerNames ? withFormerFeedback(exercise) : exercise;
-  return judge(worded, withQuestionLimit(subject, limits), { ...options, outside });
+  return judge(exercise, withQuestionLimit(subject, limits), { ...options, outside });
 }
 
 async function openerOf(port: AnyPort, script: string): Promise<() => Responder> {

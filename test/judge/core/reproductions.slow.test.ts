@@ -6,7 +6,6 @@ import { expect, it } from "vitest";
 import { callsOf, type AnyExercise, type Verdict } from "../../../src/judge/core/index.ts";
 import { root, stubFile } from "../stubs/slugs.ts";
 import { folderOfTest, writeFiles } from "../../support/folders.ts";
-import { renamedExercises, textIn040 } from "../../released/solutions/index.ts";
 import { exercises } from "./all-exercises.ts";
 import { judged, solutionFile, usualSeed } from "./bank.ts";
 import { judgedText, pasteProblem } from "./from-text.ts";
@@ -23,8 +22,9 @@ const reproductionsIn = ({ exercise, cases }: Verdict, name: string, text: strin
     .map(({ outcome }) => ({ name: `${exercise}, ${name}`, text, calls: callsOf(outcome) }))
     .filter(({ calls }) => calls.length > 0);
 
-async function ofStub(exercise: AnyExercise, name: string, text: string): Promise<Reproduction[]> {
-  const reproductions = reproductionsIn(await judgedText(exercise, text), name, text);
+async function ofStub(exercise: AnyExercise): Promise<Reproduction[]> {
+  const text = readFileSync(stubFile(exercise.slug), "utf8");
+  const reproductions = reproductionsIn(await judgedText(exercise, text), "the stub", text);
   for (const { calls } of reproductions)
     expect.soft(await pasteProblem(exercise, text, calls), calls.join("\n")).toBeNull();
   return reproductions;
@@ -73,22 +73,12 @@ function typeErrors(reproductions: readonly Reproduction[]): readonly string[] {
 }
 
 it("the calls that the feedback prints have readable lines, and run and type-check at the end of the solution", async () => {
-  const stubs = [
-    ...exercises.map((exercise) => ({
-      exercise,
-      name: "the stub",
-      text: readFileSync(stubFile(exercise.slug), "utf8"),
-    })),
-    ...exercises
-      .filter(({ slug }) => renamedExercises.includes(slug))
-      .map((exercise) => ({ exercise, name: "the stub of 0.4.0", text: textIn040(exercise.slug, "stub") })),
-  ];
   // All planted bugs would take five minutes, and neighbours in a list print much the same calls.
   const bugs = exercises.flatMap((exercise) =>
     exercise.mutants.filter((_, nth) => nth % 4 === 0).map((bug) => ({ exercise, bug })),
   );
   const reproductions: Reproduction[] = [];
-  for (const { exercise, name, text } of stubs) reproductions.push(...(await ofStub(exercise, name, text)));
+  for (const exercise of exercises) reproductions.push(...(await ofStub(exercise)));
   for (const { exercise, bug } of bugs) reproductions.push(...ofPlantedBug(exercise, bug));
 
   expect(reproductions.length).toBeGreaterThan(100);

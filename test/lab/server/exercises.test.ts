@@ -23,7 +23,7 @@ describe("the lab's exercises API", () => {
       ({ name, module, isType }) => `${isType ? "type " : ""}${name} ${module.split("/").at(-1)}`,
     );
 
-  test("lists the helpers that the grader allows as importable, and none that is deprecated or internal", async () => {
+  test("lists the helpers that the grader allows as importable", async () => {
     const names = await importable("leader");
     expect(names).toEqual(
       expect.arrayContaining([

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { Playback } from "../../../src/figures/index.ts";
 import { player } from "../../../src/figures/player/index.ts";
 import { lateCall } from "../../../src/course/scenarios/index.ts";
-import { kurlaAmongTwo } from "../../../src/api/deprecated/scenarios/paxos/seats.ts";
+import { kurlaAmongTwo } from "../../support/fixtures/scenarios/paxos/seats.ts";
 import type { CodeCell } from "../../../src/kernel/ipynb/index.ts";
 import { gameType } from "../../../src/kernel/ipynb/lesson.ts";
 import { answersIn, choicesFrom, walkThrough } from "../../../src/lab/client/player/walk.ts";

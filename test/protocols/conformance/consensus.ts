@@ -6,12 +6,9 @@ import {
   validity,
   type VotingLens,
 } from "../../../src/protocols/properties/index.ts";
-import {
-  refinesVoting,
-  type PromisingLens,
-} from "../../../src/api/deprecated/protocols/properties/voting.ts";
+import { refinesVoting, type PromisingLens } from "../../support/fixtures/protocols/properties/voting.ts";
 import type { StormProfile } from "../../../src/engine/sim/index.ts";
-import type { Vessel } from "../../../src/api/sim.ts";
+import type { SystemUnderTest } from "../../../src/engine/sim/storm.ts";
 
 /** What consensus means to its users: values are proposed, one of them is decided. */
 export type Consenting = ProtocolTypes & {
@@ -29,7 +26,7 @@ export interface Candidate<V extends Consenting> extends VotingLens<V> {
 }
 
 /** The candidate, with what consensus must never break. */
-export function systemUnderTest<V extends Consenting>(candidate: Candidate<V>): Vessel<V> {
+export function systemUnderTest<V extends Consenting>(candidate: Candidate<V>): SystemUnderTest<V> {
   const properties: readonly Property<V>[] = [
     agreement<V>(),
     validity<V>(),
@@ -40,7 +37,7 @@ export function systemUnderTest<V extends Consenting>(candidate: Candidate<V>): 
 }
 
 /** The same, held to every single vote: see {@link refinesVoting}. */
-export function strictSystemUnderTest<V extends Consenting>(candidate: Candidate<V>): Vessel<V> {
+export function strictSystemUnderTest<V extends Consenting>(candidate: Candidate<V>): SystemUnderTest<V> {
   const { protocol, properties } = systemUnderTest(candidate);
   const { voting } = candidate;
   return { protocol, properties: voting === null ? properties : [...properties, refinesVoting(voting)] };

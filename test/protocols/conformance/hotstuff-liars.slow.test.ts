@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { byzantineGroup, digestOf, signatures } from "../../../src/protocols/byzantine/index.ts";
 import { defaultRules } from "../../../src/protocols/hotstuff/index.ts";
-import type { BlockLie } from "../../../src/protocols/hotstuff/lies.ts";
+import type { BlockLie } from "../../support/fixtures/protocols/hotstuff-lies.ts";
 import type { MapHotStuff } from "./hotstuff-candidate.ts";
 import { stormWithLiars, type Cast } from "./hotstuff-storms.ts";
 import { hotStuffSightings } from "./hotstuff-suites.ts";

@@ -1,6 +1,6 @@
 import { unreliableNetwork, type Network } from "../../../src/engine/sim/index.ts";
 import { milliseconds, nodes } from "../../../src/protocols/core/index.ts";
-import { hotStuffLies, type BlockLie } from "../../../src/protocols/hotstuff/lies.ts";
+import { hotStuffLies, type BlockLie } from "../../support/fixtures/protocols/hotstuff-lies.ts";
 import { mapCandidate, type MapHotStuff, type MapOptions } from "./hotstuff-candidate.ts";
 import { misbehaving, type WayToMisbehave } from "./misbehaving.ts";
 import { drawLogStorm, short } from "./replicated-log-storms.ts";

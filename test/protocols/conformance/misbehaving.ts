@@ -1,5 +1,7 @@
 import { nodes, type NodeId, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
-import { lying, type Behaviour, type Faulty, type Lies } from "../../../src/protocols/byzantine/index.ts";
+import { type Behaviour, type Faulty } from "../../../src/protocols/byzantine/index.ts";
+import { type Lies } from "../../support/fixtures/protocols/lies.ts";
+import { lying } from "../../support/fixtures/protocols/lying.ts";
 import {
   colluding,
   equivocating,
@@ -8,7 +10,7 @@ import {
   replaying,
   silent,
   slow,
-} from "../../../src/api/deprecated/protocols/byzantine.ts";
+} from "../../support/fixtures/protocols/byzantine.ts";
 
 /** Every behaviour of the library. */
 export const waysToMisbehave = [

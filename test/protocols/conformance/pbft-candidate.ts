@@ -8,11 +8,8 @@ import {
   type Configuration,
   type Pbft,
 } from "../../../src/protocols/pbft/index.ts";
-import {
-  onlyAskedExecuted,
-  type KeyValueOperation,
-  type KeyValueResult,
-} from "../../../src/protocols/properties/index.ts";
+import { type KeyValueOperation, type KeyValueResult } from "../../../src/protocols/properties/index.ts";
+import { onlyAskedExecuted } from "../../support/fixtures/protocols/properties/only-asked.ts";
 import type { KeyValueState } from "../../../src/protocols/services/index.ts";
 import { map } from "./replicated-log-work.ts";
 import type { LogCandidate } from "./replicated-log.ts";

@@ -1,6 +1,6 @@
-import { onlyAbout } from "../../../src/api/deprecated/protocols/byzantine.ts";
+import { onlyAbout } from "../../support/fixtures/protocols/byzantine.ts";
 import { nodes } from "../../../src/protocols/core/index.ts";
-import { pbftLies } from "../../../src/protocols/pbft/lies.ts";
+import { pbftLies } from "../../support/fixtures/protocols/pbft-lies.ts";
 import type { KeyValueOperation, KeyValueResult } from "../../../src/protocols/properties/index.ts";
 import type { KeyValueState } from "../../../src/protocols/services/index.ts";
 import { misbehaving, waysToMisbehave, type WayToMisbehave } from "./misbehaving.ts";

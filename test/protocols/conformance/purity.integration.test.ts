@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { majority, nodes, type Protocol, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
 import { singleDecree } from "../../../src/protocols/single-decree/index.ts";
 import { drawStorm, assertNoViolation } from "../../../src/engine/sim/index.ts";
-import { weather } from "../../../src/api/sim.ts";
+import { runStorm } from "../../../src/engine/sim/storm.ts";
 import { storms, systemUnderTest } from "./consensus.ts";
 import { mapCandidate } from "./multi-paxos-candidate.ts";
 import { drawLogStorm } from "./replicated-log-storms.ts";
@@ -36,7 +36,7 @@ it("a step of single-decree Paxos is deterministic and does not mutate its argum
   for (let seed = 1; seed <= 40; seed++) {
     const candidate = paxosCandidate("frozen", 5, quorums, protocol);
     expect(
-      assertNoViolation(weather(systemUnderTest(candidate), drawStorm(storms(candidate), seed))).decisions,
+      assertNoViolation(runStorm(systemUnderTest(candidate), drawStorm(storms(candidate), seed))).decisions,
     ).not.toEqual([]);
   }
 });

@@ -1,4 +1,4 @@
-import { leaseFaults } from "../../../src/api/deprecated/scenarios/reads/fault-run.ts";
+import { leaseFaults } from "../../support/fixtures/scenarios/reads/fault-run.ts";
 import { drawStorm, type Storm } from "../../../src/engine/sim/index.ts";
 import {
   milliseconds,

@@ -1,4 +1,4 @@
-import { randomReconfigurations } from "../../../src/api/deprecated/scenarios/membership/fault-run.ts";
+import { randomReconfigurations } from "../../support/fixtures/scenarios/membership/fault-run.ts";
 import { planned, type Storm } from "../../../src/engine/sim/index.ts";
 import { majority, nodes, seconds, type Duration, type NodeId } from "../../../src/protocols/core/index.ts";
 import type { KeyValueOperation, KeyValueResult } from "../../../src/protocols/properties/index.ts";

@@ -1,5 +1,6 @@
 import { shrinkStorm, type StormEvent, type Run, type Storm } from "../../../src/engine/sim/index.ts";
-import { weather, type Vessel } from "../../../src/api/sim.ts";
+import { runStorm } from "../../../src/engine/sim/storm.ts";
+import type { SystemUnderTest } from "../../../src/engine/sim/storm.ts";
 import {
   nodes,
   seconds,
@@ -20,9 +21,9 @@ import {
   type LogLens,
   type SessionLens,
 } from "../../../src/protocols/properties/index.ts";
-import { moneyConserved } from "../../../src/api/deprecated/protocols/properties/money.ts";
+import { moneyConserved } from "../../support/fixtures/protocols/properties/money.ts";
 import { totalOf, type LedgerState } from "../../../src/protocols/services/index.ts";
-import { growthBy } from "../../../src/api/deprecated/protocols/services.ts";
+import { growthBy } from "../../support/fixtures/protocols/services.ts";
 import type { Workload } from "./replicated-log-work.ts";
 
 /** What a replicated service means to its clients. */
@@ -80,7 +81,7 @@ function logSystem<V extends Replicating<Operation>, Operation, Result>({
   correct,
   logEventIn,
   properties = [],
-}: LogCandidate<V, Operation, Result>): Vessel<V> {
+}: LogCandidate<V, Operation, Result>): SystemUnderTest<V> {
   const all = [logAgreement(logEventIn), appliedInOrder(logEventIn), atMostOnce(logEventIn), ...properties];
   return {
     protocol,
@@ -109,7 +110,7 @@ export function runLogStorm<V extends Replicating<Operation>, Operation, Result>
   candidate: LogCandidate<V, Operation, Result>,
   storm: Storm<V>,
 ): StormyRun<V> {
-  const run = weather({ ...logSystem(candidate), untilTime: endOf(storm) }, storm);
+  const run = runStorm({ ...logSystem(candidate), untilTime: endOf(storm) }, storm);
   const complaint = findFailure(run, candidate);
   return {
     run,

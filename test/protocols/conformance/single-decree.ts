@@ -1,6 +1,6 @@
 import type { Protocol, QuorumSystem } from "../../../src/protocols/core/index.ts";
 import { voteIn, type SingleDecree } from "../../../src/protocols/single-decree/index.ts";
-import { promiseIn } from "../../../src/api/deprecated/protocols/single-decree.ts";
+import { promiseIn } from "../../support/fixtures/protocols/single-decree.ts";
 import type { Candidate } from "./consensus.ts";
 
 /** Single-decree Paxos, or a variant of it, as the suite sees it: `quorums` are the right ones, whatever the nodes believe. */

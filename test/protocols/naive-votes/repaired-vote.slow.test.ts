@@ -8,7 +8,7 @@ import {
   type RepairedVote,
   type VotingRules,
 } from "../../../src/protocols/naive-votes/index.ts";
-import { allRules } from "../../../src/api/deprecated/protocols/naive-votes.ts";
+import { allRules } from "../../support/fixtures/protocols/naive-votes.ts";
 import { agreement, validity } from "../../../src/protocols/properties/index.ts";
 
 /** Each proposer makes one attempt. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { explore } from "../../../src/engine/check/index.ts";
 import { simulate } from "../../../src/engine/sim/index.ts";
 import { milliseconds, type NodeId, type Model, at } from "../../../src/protocols/core/index.ts";
-import { freshReads } from "../../../src/protocols/raft/index.ts";
+import { freshReads } from "../../support/fixtures/protocols/properties/fresh-reads.ts";
 import { expectHolds } from "../explored.ts";
 import { askAt } from "../letters.ts";
 import { bounded } from "./bounded.ts";

@@ -1,21 +1,9 @@
-import { beforeAll, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { packageRoot } from "../../../src/judge/study/package-root.ts";
-import { folderOfSuite } from "../../support/folders.ts";
-import { exceptions } from "../outputs/exceptions.ts";
+import { folderOfTest } from "../../support/folders.ts";
 import { observeOutputs, recordedOutputs } from "../outputs/observe.ts";
-import { differences, type Observations } from "../outputs/shape.ts";
+import { differences } from "../outputs/shape.ts";
 
-const folder = folderOfSuite();
-
-let today: Observations;
-beforeAll(async () => {
-  today = await observeOutputs(packageRoot, folder);
+it("the exit codes and the JSON and CSV fields of the last release are still there", async () => {
+  expect(differences(recordedOutputs(), await observeOutputs(packageRoot, folderOfTest()))).toEqual([]);
 });
-
-it.each(Object.keys(exceptions))(
-  "the exit codes and the JSON and CSV fields of %s are still there",
-  (release) => {
-    const allowed = exceptions[release]!.flatMap((exception) => exception.differences);
-    expect(differences(recordedOutputs(release), today).toSorted()).toEqual(allowed.toSorted());
-  },
-);

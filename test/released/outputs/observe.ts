@@ -4,10 +4,13 @@ import { observeCommands, run, type Place } from "./commands.ts";
 import { observeLab, observeWorkshop } from "./servers.ts";
 import { fieldsOfJson, type Observations } from "./shape.ts";
 
-const recordingOf = (release: string): string => join(import.meta.dirname, `${release}.json`);
+const recording = join(import.meta.dirname, "last-release.json");
 
-export const recordedOutputs = (release: string): Observations =>
-  JSON.parse(readFileSync(recordingOf(release), "utf8")) as Observations;
+export const recordOutputs = (observed: Observations): void =>
+  writeFileSync(recording, `${JSON.stringify(observed, null, 2)}\n`);
+
+export const recordedOutputs = (): Observations =>
+  JSON.parse(readFileSync(recording, "utf8")) as Observations;
 
 /** Observes every output of the built clone at `root`. What it stores on the way stays in `folder`. */
 export async function observeOutputs(root: string, folder: string): Promise<Observations> {

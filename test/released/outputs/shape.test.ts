@@ -1,16 +1,10 @@
 import { expect, it } from "vitest";
-import { recordedOutputs } from "./observe.ts";
 import { differences, fieldsOfCsv, fieldsOfJson } from "./shape.ts";
 
-it("the output comparison finds 0.2.0's breaking changes in reports, completions and exit codes", () => {
-  expect(differences(recordedOutputs("a66399b5"), recordedOutputs("01e32498"))).toEqual(
-    expect.arrayContaining([
-      "file report.json: $.grades[].likeness is gone",
-      "file report.json: $.grades[].isPublished is gone",
-      "kernel: complete_reply: $.metadata._jupyter_types_experimental[].signature is gone",
-      "verify message-set-paxos --replay counterexample.json: ends with 2, not 4",
-    ]),
-  );
+it("the output comparison finds a changed exit code", () => {
+  expect(differences({ verify: { status: 4 } }, { verify: { status: 2 } })).toEqual([
+    "verify: ends with 2, not 4",
+  ]);
 });
 
 const between = (before: Record<string, string>, after: Record<string, string>): readonly string[] =>

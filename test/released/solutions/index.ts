@@ -1,10 +1,10 @@
-/** The stubs and reference solutions of release 0.4.0, for the exercises that have renamed something since. */
+/** The reference solutions of release 0.4.0, for the exercises that have renamed a function since. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
-export const renamedExercises = readdirSync(import.meta.dirname).flatMap(
-  (name) => /^(.+)\.stub\.txt$/.exec(name)?.[1] ?? [],
-);
-
-export const textIn040 = (slug: string, kind: "stub" | "reference"): string =>
-  readFileSync(join(import.meta.dirname, `${slug}.${kind}.txt`), "utf8");
+export const solutionsOf040 = readdirSync(import.meta.dirname)
+  .filter((name) => name.endsWith(".reference.txt"))
+  .map((name) => ({
+    slug: name.split(".")[0]!,
+    text: readFileSync(join(import.meta.dirname, name), "utf8"),
+  }));

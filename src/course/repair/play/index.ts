@@ -3,6 +3,6 @@ export { beatFor, challenges, dareIn, fragmentFor, type Challenge, type Dare } f
 export { defeatOf } from "./defeat.ts";
 export { factsOf, type Position, type Tap } from "./position.ts";
 export { movesToSave, resumed } from "./saved.ts";
-export { attackOn, beatsBefore, briefingOn, sandbags, testOf, type Briefing } from "./script.ts";
+export { attackOn, beatsBefore, briefingOn, sandbags, testOf } from "./script.ts";
 export { colabasView, finalSheet, sheetInPlay, underOwnRules } from "./sheet.ts";
 export { plans } from "../vote/protocol.ts";

@@ -17,7 +17,6 @@ import {
 } from "../monitoring/clients.ts";
 import { findProtocol } from "../scenario.ts";
 import { measureCommandCosts, type CalmCosts, type CalmOptions } from "./command-costs.ts";
-import { inspectLog, type CloserLook, type DiskLens } from "./inspect-log.ts";
 import { runTrial, type TrialOptions, type TrialReport } from "./trial.ts";
 import * as multiPaxos from "../../../protocols/multi-paxos/index.ts";
 import * as raft from "../../../protocols/raft/index.ts";
@@ -45,8 +44,6 @@ export interface ProtocolEntry<V extends ProtocolTypes> extends ProtocolDescript
 /** A protocol that replicates a counter, with the accessors needed to observe its log. */
 export interface ComparedSystem<V extends ProtocolTypes> extends Omit<CounterSystem<V>, "properties"> {
   readonly logEventIn: LogLens<V>;
-  /** Extracts the log from a node's disk. Omitted if the protocol keeps no log on disk. */
-  readonly onDisk?: DiskLens<V>;
 }
 
 /** A {@link ProtocolEntry} with its type parameter erased, so that different protocols fit in one list. */
@@ -55,11 +52,6 @@ export interface ComparedProtocol extends ProtocolDescription {
   readonly calm: (options: CalmOptions) => CalmCosts;
   /** Runs a fault schedule on the smallest cluster that tolerates f faults. */
   readonly trial: (f: number, options: TrialOptions) => TrialReport;
-  /**
-   * Inspects the log when a leader crashes with proposals in flight. Null for the Byzantine fault tolerant
-   * protocols, in which every node receives every command, so there is no per-leader order to preserve.
-   */
-  readonly closely: ((options: CalmOptions) => CloserLook) | null;
   /**
    * Builds the system with the given number of nodes and passes it to `use`, a function that is generic in
    * the protocol.
@@ -111,13 +103,6 @@ export function comparedProtocol<V extends ProtocolTypes>(entry: ProtocolEntry<V
       measuredCosts.set(key, costs);
       return costs;
     },
-    closely:
-      description.tolerates === "lies"
-        ? null
-        : ({ f, seed }) => {
-            const { logEventIn, onDisk = null } = system(nodesFor(f), commonTiming);
-            return inspectLog(buildSystem(nodesFor(f)), nodesFor(f), seed, { logEventIn, onDisk });
-          },
     within: (nodes, timing, use) => use(system(nodes, timing)),
     trial: (f, options) => runTrial(buildSystem(nodesFor(f)), nodesFor(f), options),
   };
@@ -133,31 +118,25 @@ const multiPaxosEntry = comparedProtocol<CounterPaxos>({
   system: (nodes, timing) => ({
     ...counterSystem({ nodes, timing }),
     logEventIn: multiPaxos.logEventIn,
-    onDisk: multiPaxos.logOnDisk,
   }),
 });
 
-const raftEntry = createRaftEntry("Raft", false);
-
-export function createRaftEntry(name: string, preVote: boolean): ComparedProtocol {
-  return comparedProtocol<raft.Raft<number, number, number>>({
-    name,
-    paper: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014",
-    ...crashTolerant,
-    system: (count, { heartbeat, retry, patience, spread }) => ({
-      protocol: raft.raft({
-        members: nodes(count),
-        timing: { heartbeat, retry, electionTimeout: { min: patience, max: patience + spread } },
-        service: counter,
-        preVote,
-      }),
-      lens: raft.raftMonitoring(majority(nodes(count))),
-      logEventIn: raft.logEventIn,
-      onDisk: raft.logOnDisk,
-      sessions: counterSessions(raft.sessionsOf<number, number, number>()),
+const raftEntry = comparedProtocol<raft.Raft<number, number, number>>({
+  name: "Raft",
+  paper: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014",
+  ...crashTolerant,
+  system: (count, { heartbeat, retry, patience, spread }) => ({
+    protocol: raft.raft({
+      members: nodes(count),
+      timing: { heartbeat, retry, electionTimeout: { min: patience, max: patience + spread } },
+      service: counter,
+      preVote: false,
     }),
-  });
-}
+    lens: raft.raftMonitoring(majority(nodes(count))),
+    logEventIn: raft.logEventIn,
+    sessions: counterSessions(raft.sessionsOf<number, number, number>()),
+  }),
+});
 
 const zabEntry = comparedProtocol<zab.Zab<number, number, number>>({
   name: "Zab",
@@ -167,7 +146,6 @@ const zabEntry = comparedProtocol<zab.Zab<number, number, number>>({
     protocol: zab.zab({ processes, timing, service: counter }),
     lens: zab.zabMonitoring(processes),
     logEventIn: zab.logEventIn,
-    onDisk: zab.historyOnDisk,
     sessions: counterSessions(zab.sessionsOf<number, number, number>()),
   }),
 });

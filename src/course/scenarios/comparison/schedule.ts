@@ -78,17 +78,17 @@ export function randomOutage({ f, seed }: DrawOptions): FaultSchedule {
   return { troubles: [crash], until: to + milliseconds(1_000) };
 }
 
-export function withLeader(others: number, f: number, random: Random): readonly number[] {
+function withLeader(others: number, f: number, random: Random): readonly number[] {
   return [0, ...followers(others, f, random)];
 }
 
 /** Picks `count` offsets from 1 to 2f, since every protocol has at least 2f followers. */
-export function followers(count: number, f: number, random: Random): readonly number[] {
+function followers(count: number, f: number, random: Random): readonly number[] {
   const places = random.shuffle(nodes(2 * f + 1).slice(1));
   return places.slice(0, count).toSorted((a, b) => a - b);
 }
 
-export function validateFaultCount(f: number): void {
+function validateFaultCount(f: number): void {
   if (Number.isInteger(f) && f >= 1) return;
   throw new RangeError(`f, the number of faulty nodes, must be a whole number of at least 1; got ${f}.`);
 }

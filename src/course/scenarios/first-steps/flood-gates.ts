@@ -61,7 +61,7 @@ export const floodWords = { decision: (): string => "closes its gate", decided: 
  * Wraps a step function as a protocol. The "is reached by the flood" request is never passed to `step`: it exists only so that a
  * property can check whether the gate was closed in time.
  */
-export function floodGates(step: WardStep): Protocol<FloodGates> {
+function floodGates(step: WardStep): Protocol<FloodGates> {
   return {
     name: "flood gates",
     initial: () => ({ isWarned: false }),

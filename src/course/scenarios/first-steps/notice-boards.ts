@@ -71,7 +71,7 @@ const noticePicture: Picture<NoticeBoards> = {
   ],
 };
 
-export function noticeBoards(isHigher: IsHigher): Protocol<NoticeBoards> {
+function noticeBoards(isHigher: IsHigher): Protocol<NoticeBoards> {
   return {
     name: "notice boards",
     initial: () => ({ board: null }),
@@ -99,7 +99,7 @@ const drains = (ballot: Ballot): Notice => ({ kind: "notice", ballot, value: "dr
  * Bandra broadcasts "drains" and Kurla broadcasts "pumps", each with the given ballot. At 60 ms every node
  * acts on the value on its board. `delay` holds up Kurla's message to Andheri.
  */
-export function twoNotices(
+function twoNotices(
   isHigher: IsHigher,
   forDrains: Ballot,
   forPumps: Ballot,
@@ -119,7 +119,7 @@ export function twoNotices(
   });
 }
 
-export const byNumbers: IsHigher = (a, b) => compareBallots(a, b) > 0;
+const byNumbers: IsHigher = (a, b) => compareBallots(a, b) > 0;
 
 /** Tabulates the values that three nodes act on when they compare ballots with `isHigher`. */
 export function boardsWith(isHigher: IsHigher): readonly Readonly<Record<string, string>>[] {

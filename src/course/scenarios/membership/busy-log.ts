@@ -152,7 +152,7 @@ function administrator({ way, crashes, seed, endsAt }: MovingOptions, clients: C
 }
 
 /** For each strategy, a function that lists the configurations leading from the old members to the new. */
-export const moves = {
+const moves = {
   directly: (_: readonly NodeId[], to: readonly NodeId[]) => directly(to),
   "one by one": oneByOne,
   jointly,

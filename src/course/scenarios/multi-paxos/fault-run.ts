@@ -69,7 +69,7 @@ export const bmcLedgerStorm: Scenario<LedgerStormOptions, WardLog, LedgerStormSu
  * a while, whether or not the previous one was answered, and until then may retry at any node. In half of the runs all clients
  * use the same node at the same time, which leaves several slots unfinished when that node fails.
  */
-export const paymentStorm = (wards: readonly string[]): StormProfile<WardLog> => ({
+const paymentStorm = (wards: readonly string[]): StormProfile<WardLog> => ({
   nodes: wards,
   // A leader sends about a dozen messages to get elected, and crashes must also be able to hit its later messages.
   strikesAmong: 60,
@@ -107,7 +107,7 @@ function drawCommand(random: Random): LedgerCommand {
 export const lateClient = (node: NodeId): number => 100 + node;
 
 /** Summarises a randomised fault run of the ledger, such as `bmcLedgerStorm`. */
-export function summariseStorm(run: Run<WardLog>): LedgerStormSummary {
+function summariseStorm(run: Run<WardLog>): LedgerStormSummary {
   const served = clientsServed(run.decisions);
   const stuck = committee.filter((_, node) => run.states[node] && !served.has(lateClient(node)));
   return { ...summariseLog(run), stuck };

@@ -81,7 +81,7 @@ interface InitialLog {
   readonly chosenBelow: Slot;
 }
 
-export const knowsUpTo = (slot: Slot): InitialLog => ({ accepted: nodes(slot + 1), chosenBelow: slot + 1 });
+const knowsUpTo = (slot: Slot): InitialLog => ({ accepted: nodes(slot + 1), chosenBelow: slot + 1 });
 
 interface RunSetup {
   /** The command in each slot. Client i submitted the command in slot i. */
@@ -135,7 +135,7 @@ export const busyLeader = (): Run<WardLog> =>
     untilTime: milliseconds(600),
   });
 
-export function play(setup: RunSetup): Run<WardLog> {
+function play(setup: RunSetup): Run<WardLog> {
   return simulateCommittee<WardLog>(3, {
     protocol: withInitialLogs(setup),
     schedule: [crash(bandra), ...(setup.schedule ?? [])],

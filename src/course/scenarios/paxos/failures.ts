@@ -25,10 +25,10 @@ import { acceptorThatWrites } from "./roles.ts";
 type V = SingleDecree<string>;
 
 const quorums = majority(nodes(3));
-export const firstBallot = { round: 1, node: bandra };
+const firstBallot = { round: 1, node: bandra };
 
 /** A run on three nodes in which every message takes 10 ms. */
-export function runPaxos(setup: Partial<Setup<V>>): Run<V> {
+function runPaxos(setup: Partial<Setup<V>>): Run<V> {
   return simulateCommittee<V>(3, {
     protocol: paxos(),
     properties: singleDecreeSafety(quorums),

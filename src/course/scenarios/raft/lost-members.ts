@@ -14,7 +14,7 @@ import { crash, fiveMilliseconds, outage, reconnect, separate, submit } from "..
 import { andheri, bandra, colaba, committee, dadar, kurla } from "../wards.ts";
 import { letLead, payments, waitsOf, type WardRaft } from "./ward-raft.ts";
 
-export const changeMembers = (node: NodeId, change: "add" | "remove", server: NodeId, at: Time) =>
+const changeMembers = (node: NodeId, change: "add" | "remove", server: NodeId, at: Time) =>
   submit(node, { kind: "reconfigure", change, server }, at);
 
 export interface LostMajorityOptions extends SeededOptions {

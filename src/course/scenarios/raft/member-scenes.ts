@@ -16,14 +16,11 @@ import { andheri, bandra, colaba, committee, dadar, kurla, worli } from "../ward
 import { electLeader, protocolWith, quietTiming, runScene, type TillRaft } from "./scenes.ts";
 import { withSlowWard } from "./ward-raft.ts";
 
-export const changeRequest = (change: "add" | "remove", server: NodeId) =>
+const changeRequest = (change: "add" | "remove", server: NodeId) =>
   ({ kind: "reconfigure", change, server }) as const;
 
 /** A stand-in for liveness: it is violated if a client is still waiting when the next request arrives. */
-export const answersInTime: Property<
-  Till,
-  { readonly waiting: string | null; readonly problem: string | null }
-> = {
+const answersInTime: Property<Till, { readonly waiting: string | null; readonly problem: string | null }> = {
   name: "answers in time",
   initial: { waiting: null, problem: null },
   watches: ["request", "decide"],

@@ -47,8 +47,6 @@ export const staleReadMoments = {
   begin: milliseconds(1_400),
   /** Bandra is partitioned from all others. */
   partition: milliseconds(1_700),
-  /** @deprecated Use `partition`. */
-  flood: milliseconds(1_700),
   /** The partition heals. */
   ebb: milliseconds(2_500),
   end: milliseconds(2_800),

@@ -5,7 +5,7 @@ import type { Batching } from "../../../protocols/leaderless-log/index.ts";
  * discarded as soon as its slot is decided, even if another node's batch won that slot. One batch is in flight at a time.
  */
 export const naiveBatching: Batching = {
-  nextBatch: ({ queue, underWay: inFlight, size }) =>
+  nextBatch: ({ queue, inFlight, size }) =>
     inFlight.length === 0 && queue.length >= size ? queue.slice(0, size) : [],
-  afterDecision: (queue) => queue,
+  requeue: (queue) => queue,
 };

@@ -26,7 +26,7 @@ export type Rules = Partial<
   Omit<VotingRules, "counts"> & { readonly counts: (vote: ReportedVote, other: ReportedVote) => boolean }
 >;
 
-export const noValue = "no plan";
+const noValue = "no plan";
 const withBallot = (vote: Vote): ReportedVote => ({ ...vote, ballot: vote.attempt });
 
 export function vote(

@@ -3,7 +3,7 @@ import { milliseconds, nodes, seconds, type NodeId, type Time } from "../../../p
 import { hotStuff, type HotStuff } from "../../../protocols/hotstuff/index.ts";
 import { simulate } from "../../../engine/sim/index.ts";
 import { partition, submit } from "../../scenarios/schedule.ts";
-import { coinService, longestChain, withTwins, type Coins, type LongestChain, type Payment } from "./node.ts";
+import { coinService, longestChain, type Coins, type LongestChain, type Payment } from "./node.ts";
 
 export const wardStakes: Stakes = { Bandra: 4, Kurla: 3, Andheri: 2, Dadar: 1 };
 
@@ -13,11 +13,6 @@ export interface DoubleSpendOptions {
    * thirds. With "longest chain" there is no voting.
    */
   readonly rule?: number | "longest chain";
-  /**
-   * Whether Kurla equivocates by taking part on both sides of the partition. By default it is correct and on
-   * Andheri's side.
-   */
-  readonly isKurlaLying?: boolean;
 }
 
 /** One shop's view of its payment. */
@@ -51,24 +46,21 @@ const paymentAt = seconds(1);
 const endedAt = seconds(10);
 
 /** A double spend: the same coin is paid to shops in Bandra and in Andheri while the two are partitioned. */
-export function doubleSpend({ rule = 7, isKurlaLying = false }: DoubleSpendOptions = {}): DoubleSpend {
+export function doubleSpend({ rule = 7 }: DoubleSpendOptions = {}): DoubleSpend {
   const seats = seatsOf(wardStakes);
-  // A Byzantine Kurla is modelled by duplicating its seats, with one twin on each side.
-  const twins = isKurlaLying ? nodes(seats.length).filter((seat) => seats[seat] === "Kurla") : [];
-  const names = [...nodes(seats.length), ...twins];
-  const isWithBandra = (node: NodeId): boolean => seats[node] === "Bandra" || node >= seats.length;
-  const everybody = nodes(names.length);
+  const isWithBandra = (node: NodeId): boolean => seats[node] === "Bandra";
+  const everybody = nodes(seats.length);
   const sides = [everybody.filter(isWithBandra), everybody.filter((node) => !isWithBandra(node))];
   const shops = ["Bandra", "Andheri"].map((shop, client) => ({ shop, client, node: seats.indexOf(shop) }));
   const payment = (to: string): Payment => ({ coin: "a coin", to });
   const faults = partition("the sea link is closed", sides, partitionPeriod.from, partitionPeriod.until);
-  const setup = { nodes: names.length, seed: 1, untilTime: endedAt };
+  const setup = { nodes: seats.length, seed: 1, untilTime: endedAt };
   const observations: { readonly node: NodeId; readonly at: Time; readonly owner: string | null }[] = [];
   if (rule === "longest chain") {
     const run = simulate<LongestChain>({
       ...setup,
       // The customary six confirmations are the payment's own block and five that follow it.
-      protocol: withTwins(longestChain({ nodes: seats.length, confirmations: 5 }), names),
+      protocol: longestChain({ nodes: seats.length, confirmations: 5 }),
       schedule: [...faults, ...shops.map(({ shop, node }) => submit(node, payment(shop), paymentAt))],
     });
     for (const { node, at, decision } of run.decisions)
@@ -83,7 +75,7 @@ export function doubleSpend({ rule = 7, isKurlaLying = false }: DoubleSpendOptio
     );
     const run = simulate<HotStuff<Coins, Payment, string>>({
       ...setup,
-      protocol: withTwins(protocol, names),
+      protocol,
       schedule: [...faults, ...payments],
     });
     for (const { node, at, decision } of run.decisions) {

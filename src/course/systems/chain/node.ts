@@ -4,12 +4,9 @@ import {
   nodes,
   type Context,
   type Duration,
-  type Effect,
-  type NodeId,
   type Protocol,
   type StateMachine,
   type Transition,
-  type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { decide, setTimer } from "../../scenarios/effects.ts";
 
@@ -151,31 +148,3 @@ const others = ({ self }: Context, settings: Settings): readonly number[] =>
   nodes(settings.nodes).filter((node) => node !== self);
 
 const nextSlot = ({ now }: Context, { slot }: Settings) => setTimer("slot", slot - (now % slot));
-
-/**
- * Models a Byzantine node as several correct nodes ("twins") that share one identity and know nothing of each
- * other. Together they equivocate, although each follows the protocol (Bano et al., *Twins: BFT Systems Made
- * Robust*, 2021).
- *
- * @param names - For each simulated node, the identity that it uses in the protocol.
- */
-export function withTwins<V extends ProtocolTypes>(
-  protocol: Protocol<V>,
-  names: readonly NodeId[],
-): Protocol<V> {
-  const nodesWithIdentity = (name: NodeId): readonly NodeId[] =>
-    names.flatMap((other, node) => (other === name ? [node] : []));
-  return {
-    name: `${protocol.name} with twins`,
-    ...(protocol.phrases && { phrases: protocol.phrases }),
-    initial: (self) => protocol.initial(names[self]!),
-    step(state, input, context) {
-      const named = input.kind === "message" ? { ...input, from: names[input.from]! } : input;
-      const result = protocol.step(state, named, { ...context, self: names[context.self]! });
-      const effects = result.effects.flatMap((effect): readonly Effect<V>[] =>
-        effect.kind === "send" ? nodesWithIdentity(effect.to).map((to) => ({ ...effect, to })) : [effect],
-      );
-      return { state: result.state, effects };
-    },
-  };
-}

@@ -139,7 +139,7 @@ export const checksNothing: LedgerRule = (ledger, request) => ({
 const ledgerUpdate = (request: LedgerRequest): Partial<Ledger> =>
   request.kind === "write" ? { balance: request.balance } : {};
 
-export function answer(
+function answer(
   before: Ledger,
   to: NodeId,
   request: LedgerRequest,

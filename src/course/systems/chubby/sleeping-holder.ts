@@ -78,7 +78,7 @@ function summarise({ states, decisions, trace }: Run<Chubby>): SleepingHolderSum
 }
 
 /** The labels of space-time diagrams: `spaceTime(trace, { words: chubbyLabels, roles: chubbyRoles })`. */
-export const chubbyLabels = {
+const chubbyLabels = {
   message(message: unknown): string {
     const typed = message as Message;
     switch (typed.kind) {
@@ -102,7 +102,7 @@ const question = { phase: "phase1", part: "question" } as const;
 const answer = { phase: "phase1", part: "answer" } as const;
 
 /** One colour for the lock service and one for the ledger. */
-export const chubbyRoles = {
+const chubbyRoles = {
   call: question,
   reply: answer,
   read: { phase: "phase2", part: "question" },

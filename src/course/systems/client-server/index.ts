@@ -11,14 +11,4 @@ export {
   checked,
   withoutTimers,
 } from "./node.ts";
-export type {
-  ReplicatedLog,
-  Call,
-  Reply,
-  Front,
-  ServerView,
-  FrontTurn,
-  ClientServerOptions,
-  ServerState,
-  ClientServer,
-} from "./vocabulary.ts";
+export type { Call, Reply, Front, ClientServer } from "./vocabulary.ts";

@@ -1,30 +1,3 @@
 /** Consul: a service catalogue replicated by Raft, with gossip for membership and failure detection. */
-export {
-  type DeadInstanceSummary,
-  type View,
-  deadInstanceMoments,
-  deadInstance,
-  deadInstanceBars,
-} from "./dead-instance.ts";
-export {
-  machines,
-  consul,
-  type HealthRules,
-  untilFailed,
-  serverFront,
-  isNews,
-  merged,
-  type Message,
-  type ReadMode,
-  type Decision,
-  type Agent,
-  type Programs,
-  type Consul,
-  type Belief,
-  type Status,
-  type Beliefs,
-  type Catalogue,
-  type CatalogueCommand,
-  catalogue,
-  healthyIn,
-} from "./node.ts";
+export { deadInstanceMoments, deadInstance, deadInstanceBars } from "./dead-instance.ts";
+export { machines, consul, type HealthRules, untilFailed, isNews, type Consul } from "./node.ts";

@@ -56,7 +56,7 @@ export const untilFailed: HealthRules = { isHealthy: (status) => status !== "fai
  * Servers listen to the gossip. The leader compares it with the catalogue and commits any differences to the
  * log (Consul documentation, *Anti-entropy* and *Gossip*).
  */
-export const serverFront = ({
+const serverFront = ({
   isHealthy,
 }: HealthRules): Front<Beliefs, Catalogue, CatalogueCommand, Message, Decision> => ({
   initial: {},
@@ -106,7 +106,7 @@ export function isNews({ status, incarnation }: Belief, known: Belief | undefine
  *
  * @param self - This member, which refutes any suspicion of itself. Null for a listener that is not a member.
  */
-export function merged(mine: Beliefs, theirs: Beliefs, self: NodeId | null): Beliefs {
+function merged(mine: Beliefs, theirs: Beliefs, self: NodeId | null): Beliefs {
   const updates = Object.entries(theirs).filter(([member, belief]) => isNews(belief, mine[Number(member)]));
   if (updates.length === 0) return mine;
   const all: Beliefs = { ...mine, ...Object.fromEntries(updates) };
@@ -272,7 +272,7 @@ export type CatalogueCommand =
   /** A read that goes through the log. */
   | { readonly kind: "find" };
 
-export const catalogue: StateMachine<Catalogue, CatalogueCommand, readonly NodeId[]> = {
+const catalogue: StateMachine<Catalogue, CatalogueCommand, readonly NodeId[]> = {
   name: "catalogue",
   initial: {},
   apply(state, command) {
@@ -283,6 +283,6 @@ export const catalogue: StateMachine<Catalogue, CatalogueCommand, readonly NodeI
   },
 };
 
-export function healthyIn(state: Catalogue): readonly NodeId[] {
+function healthyIn(state: Catalogue): readonly NodeId[] {
   return Object.entries(state).flatMap(([machine, isHealthy]) => (isHealthy ? [Number(machine)] : []));
 }

@@ -102,7 +102,7 @@ const retryDelay = milliseconds(20);
  *
  * @param compares - Whether the write is conditional on the revision that was read.
  */
-export function editors(compares: boolean): Protocol<Editors> {
+function editors(compares: boolean): Protocol<Editors> {
   return {
     name: "Editors on etcd",
     initial: (self) => ({ caller: callerAt(self % members), change: null, written: null }),
@@ -132,6 +132,6 @@ export function editors(compares: boolean): Protocol<Editors> {
   };
 }
 
-export function specOf(entry: Entry | undefined): Spec {
+function specOf(entry: Entry | undefined): Spec {
   return entry === undefined ? { pumps: 0, version: "" } : (JSON.parse(entry.value) as Spec);
 }

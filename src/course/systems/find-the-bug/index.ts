@@ -1,3 +1,3 @@
 export { readSchedule, writeSchedule } from "./in-solution.ts";
 export { type Replay, replay, replayText } from "./replay.ts";
-export { suspects, type Suspect, type SuspectName } from "./suspects.ts";
+export { suspects, type SuspectName } from "./suspects.ts";

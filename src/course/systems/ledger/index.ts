@@ -3,7 +3,7 @@
  * promises), then branch.ts (a branch's state machine), and then node.ts (two-phase commit between the
  * groups).
  */
-export { externalConsistency, threeBranches, memberNames } from "./audit.ts";
+export { externalConsistency, threeBranches } from "./audit.ts";
 export {
   type Order,
   type Change,
@@ -14,41 +14,7 @@ export {
   type BookRules,
   soundBook,
 } from "./book.ts";
-export {
-  type Transfer,
-  type Place,
-  type BranchCommand,
-  type Prepared,
-  type Result,
-  type BranchState,
-  type Coordinated,
-  type Entry,
-  type BranchResult,
-  transferOf,
-  branchesOf,
-  orderFor,
-  branchService,
-} from "./branch.ts";
+export { type Transfer } from "./branch.ts";
 export { ledger } from "./node.ts";
-export {
-  type PhoneCallOptions,
-  type Timed,
-  phoneCall,
-  coordinatorCrash,
-  ledgerWords,
-  coordinatorCrashView,
-  timestampBars,
-} from "./phone-call.ts";
-export type {
-  Group,
-  Ledger,
-  Question,
-  Reply,
-  Settled,
-  Refused,
-  MemberState,
-  Asked,
-  LedgerConfiguration,
-  Branch,
-  Settings,
-} from "./vocabulary.ts";
+export { phoneCall, coordinatorCrash, coordinatorCrashView, timestampBars } from "./phone-call.ts";
+export type { Ledger } from "./vocabulary.ts";

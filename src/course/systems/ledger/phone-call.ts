@@ -105,7 +105,7 @@ function setupWith(crashing: readonly NodeId[], schedule: readonly Scheduled<Led
 }
 
 /** Labels for space-time diagrams of the messages between branches and with clients. */
-export const ledgerWords = {
+const ledgerWords = {
   message(message: unknown): string {
     const typed = message as Ledger["message"];
     if (typed.kind === "paxos") return typed.message.kind;

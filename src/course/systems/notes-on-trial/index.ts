@@ -1,10 +1,2 @@
-export {
-  rolesBy,
-  type Reply,
-  counting,
-  type Heard,
-  type Vote,
-  type PaxosRules,
-  soundPaxosRules,
-} from "./paxos.ts";
+export { rolesBy, type Heard, type PaxosRules, soundPaxosRules } from "./paxos.ts";
 export { secondVoteScene } from "./scenes.ts";

@@ -18,14 +18,14 @@ type V = SingleDecree<string>;
 const quorums = majority(nodes(3));
 
 /** A proposer that gets no answer retries only after a second, by which time most scenes have ended. */
-export const protocolWith = (roles: Partial<Roles<string>> = {}) =>
+const protocolWith = (roles: Partial<Roles<string>> = {}) =>
   singleDecree({
     quorums,
     retry: fixedBackoff({ roundTrip: milliseconds(400), first: milliseconds(1_000) }),
     roles,
   });
 
-export const runScene = (schedule: readonly Scheduled<V>[], overrides: Partial<Setup<V>> = {}): Run<V> =>
+const runScene = (schedule: readonly Scheduled<V>[], overrides: Partial<Setup<V>> = {}): Run<V> =>
   simulateCommittee<V>(3, {
     protocol: protocolWith(),
     network: tenMilliseconds,

@@ -92,7 +92,7 @@ export interface Publish {
 }
 
 /** The control plane's store, which holds the latest configuration. Publishing returns the new version. */
-export const configurations: StateMachine<Configuration, Publish, number> = {
+const configurations: StateMachine<Configuration, Publish, number> = {
   name: "configurations",
   initial: { version: 0, route: "" },
   apply({ version: last }, { route }) {
@@ -163,7 +163,7 @@ export const keepsLastGood: ProxyRules = {
   next: (current, offered) => (offered.route === "" ? current : offered),
 };
 
-export const newProxy = (server: number): Proxy => ({
+const newProxy = (server: number): Proxy => ({
   kind: "proxy",
   configuration: null,
   rejected: null,
@@ -175,7 +175,7 @@ type Result = StepResult<Proxy, Effect<Programs>>;
 
 const discoverEvery = milliseconds(100);
 
-export function proxyStep(proxy: Proxy, input: Input<Programs>, servers: number, rules: ProxyRules): Result {
+function proxyStep(proxy: Proxy, input: Input<Programs>, servers: number, rules: ProxyRules): Result {
   switch (input.kind) {
     case "start":
       return subscribe(proxy);

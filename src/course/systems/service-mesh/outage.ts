@@ -27,21 +27,12 @@ export interface VersionSpan {
   readonly until: Time;
 }
 
-export const names = [
-  "control 0",
-  "control 1",
-  "control 2",
-  "operator",
-  "Bandra",
-  "Kurla",
-  "Andheri",
-  "Dadar",
-];
-export const operator = servers;
+const names = ["control 0", "control 1", "control 2", "operator", "Bandra", "Kurla", "Andheri", "Dadar"];
+const operator = servers;
 const proxies = nodes(names.length).slice(operator + 1);
 const kurla = names.indexOf("Kurla");
 
-export const publish = (at: Time, route: string) => submit(operator, { kind: "publish", route }, at);
+const publish = (at: Time, route: string) => submit(operator, { kind: "publish", route }, at);
 
 /** The scenario's timeline, in virtual time. */
 export const outageMoments = {

@@ -26,7 +26,7 @@ const managers = [0, 1, 2];
 const extentNodes = [3, 4, 5, 6, 7];
 const writer = 8;
 
-export const streamNodes: readonly string[] = [
+const streamNodes: readonly string[] = [
   ...managers.map((index) => `manager ${index + 1}`),
   "Bandra",
   "Kurla",

@@ -83,7 +83,7 @@ export type PlanCommand =
   /** A read that goes through the log. */
   | { readonly kind: "list" };
 
-export const plans: StateMachine<Plan, PlanCommand, Plan["tasks"]> = {
+const plans: StateMachine<Plan, PlanCommand, Plan["tasks"]> = {
   name: "plan",
   initial: { wanted: 0, tasks: {} },
   apply(plan, command) {
@@ -111,7 +111,7 @@ export function assigned({ wanted, tasks }: Plan, alive: readonly NodeId[]): Pla
 }
 
 /** The tasks of one worker. */
-export function tasksOf({ tasks }: Plan, worker: NodeId): readonly number[] {
+function tasksOf({ tasks }: Plan, worker: NodeId): readonly number[] {
   return Object.entries(tasks).flatMap(([task, other]) => (other === worker ? [Number(task)] : []));
 }
 

@@ -97,12 +97,12 @@ export const znodes: StateMachine<Znodes, ZnodeCommand, ZnodeResult> = {
   },
 };
 
-export function ownersIn({ tree }: Znodes): readonly NodeId[] {
+function ownersIn({ tree }: Znodes): readonly NodeId[] {
   return [...new Set(Object.values(tree).flatMap(({ owner }) => owner ?? []))];
 }
 
 /** The sequential znodes with this path prefix, in ascending order. */
-export function sequenceOf({ tree }: Znodes, path: string): readonly string[] {
+function sequenceOf({ tree }: Znodes, path: string): readonly string[] {
   const number = (full: string): number => Number(full.slice(path.length));
   return Object.keys(tree)
     .filter((full) => full.startsWith(path))
@@ -174,7 +174,7 @@ export const watchOnce: WatchRules = {
 const sessionTimeout = milliseconds(200);
 
 /** Each server serves reads and watches from its own copy, without going through the log (section 4.4). */
-export function serverFront({ remaining }: WatchRules): Front<Connections, Znodes, ZnodeCommand, Message> {
+function serverFront({ remaining }: WatchRules): Front<Connections, Znodes, ZnodeCommand, Message> {
   return {
     initial: { leases: null, watches: [] },
     onMessage(front, client, message, server) {

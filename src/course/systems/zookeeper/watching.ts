@@ -111,7 +111,7 @@ export interface Read {
 const path = "/configuration";
 
 /** @param looksAgain - Whether a client re-reads after an event, which also sets its next watch. */
-export function followers(looksAgain: (client: NodeId) => boolean): Protocol<Configuration> {
+function followers(looksAgain: (client: NodeId) => boolean): Protocol<Configuration> {
   return {
     name: "ZooKeeper",
     initial: (self) => callerAt(serverOf(self)),

@@ -25,7 +25,7 @@ import {
   type Session,
   type Wish,
 } from "../../study/index.ts";
-import { hintsFor } from "../../study/stubs.ts";
+import { hintsOf } from "../../study/hints.ts";
 import { withRunPage } from "../../study/failure-files.ts";
 import { courseExercises, defaultWorkFolder, shownPath } from "../../study/folders.ts";
 import { rungText } from "../../study/ladder.ts";
@@ -185,7 +185,7 @@ class LearnLoop {
         return this.#check();
       case "reset": {
         const kept = await reset(slug, this.#exercises);
-        const hints = await hintsFor(slug, this.#exercises);
+        const hints = await hintsOf(slug);
         this.#session = { ...this.#session, hints };
         this.#dispatch({ kind: "reset", kept });
         return;
@@ -212,7 +212,7 @@ class LearnLoop {
       kind: "begun",
       slug,
       file: shownPath(file),
-      hints: await hintsFor(slug, this.#exercises),
+      hints: await hintsOf(slug),
       isSolutionHidden: isSolutionHidden(slug, this.#hiddenSolutions),
     });
   }

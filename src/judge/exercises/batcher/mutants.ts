@@ -2,14 +2,15 @@ import { sameData } from "../../../protocols/core/index.ts";
 import { soundBatching, type Batching, type Command } from "../../../protocols/leaderless-log/index.ts";
 import { naiveBatching } from "../../../course/scenarios/throughput/naive-batching.ts";
 import { variationsOf, inPlaceOf } from "../../core/exercise.ts";
-import { withCurrentNames } from "../../core/former-names.ts";
-import { port, type BatcherModule, type BatchingInput } from "./port.ts";
+import { type Batch, type BatcherModule, type BatchingInput } from "./port.ts";
 
-/** The library's policies have the exercise's former names. */
-function adapted(policy: Batching): BatcherModule {
-  const { nextBatch, requeue } = withCurrentNames<object>(port, policy) as BatcherModule;
-  return { nextBatch, requeue };
-}
+const libraryBatch = ({ proposer, commands }: Batch) => ({ desk: proposer, commands });
+
+/** The library calls a batch's proposer `desk`. */
+const adapted = ({ nextBatch, requeue }: Batching): BatcherModule => ({
+  nextBatch: (input) => nextBatch({ ...input, inFlight: input.inFlight.map(libraryBatch) }),
+  requeue: (queue, mine, chosen) => requeue(queue, libraryBatch(mine), libraryBatch(chosen)),
+});
 
 export const reference = adapted(soundBatching);
 

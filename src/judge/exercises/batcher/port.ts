@@ -7,7 +7,7 @@ export interface Batch {
   readonly commands: readonly Command[];
 }
 
-export interface BatchingInput extends Omit<LibraryInput, "underWay"> {
+export interface BatchingInput extends Omit<LibraryInput, "inFlight"> {
   readonly inFlight: readonly Batch[];
 }
 
@@ -16,6 +16,4 @@ export interface BatcherModule {
   readonly requeue: (queue: readonly Command[], mine: Batch, chosen: Batch) => readonly Command[];
 }
 
-export const port = portOfFunctions<BatcherModule>("batcher.ts", ["nextBatch", "requeue"], {
-  formerNames: { requeue: "afterDecision", inFlight: "underWay", proposer: "desk" },
-});
+export const port = portOfFunctions<BatcherModule>("batcher.ts", ["nextBatch", "requeue"]);

@@ -16,13 +16,15 @@ export interface CapstoneCalls extends Pick<Joints<C>, "acceptorAt" | "withAccep
   ) => readonly Value<C>[];
 }
 
-const { agenda } = courseParts<never, C, never>().leader;
+const { valuesToPropose } = courseParts<never, C, never>().leader;
 
 export const port = portOfFunctions<CapstoneModule, CapstoneCalls>(
   "capstone.ts",
   ["acceptorAt", "withAcceptor", "proposals", "recovered"],
   {
-    calls: { proposals: ({ proposals }, campaign, first, own) => proposals(campaign, first, own, agenda) },
+    calls: {
+      proposals: ({ proposals }, campaign, first, own) => proposals(campaign, first, own, valuesToPropose),
+    },
     provides: { "paxoslab/protocols/multi-paxos": ["noOp", "commandsIn"] },
   },
 );

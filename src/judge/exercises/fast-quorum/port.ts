@@ -20,7 +20,6 @@ export const port = portOfFunctions<FastQuorumModule>(
   "fast-quorum.ts",
   ["smallestFast", "areSafe", "findGap"],
   {
-    formerNames: { smallestFast: "leastFast" },
     solvedBy: ["flexible", "explicit"],
     calls: {
       // Equal lists are passed as one object, as a caller would if all rounds had the same quorums.

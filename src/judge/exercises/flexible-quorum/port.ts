@@ -28,7 +28,6 @@ export const port = portOfFunctions<FlexibleQuorumModule>(
   "flexible-quorum.ts",
   ["areSafe", "smallestPhase2", "findGap", "grid", "isAvailable", "tolerates", "cheapest"],
   {
-    formerNames: { smallestPhase2: "leastPhase2", isAvailable: "goesOn" },
     solvedBy: ["flexible", "explicit"],
     calls: {
       // Equal lists are passed as one object, as a caller would if both phases had the same quorums.

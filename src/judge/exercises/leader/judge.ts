@@ -5,7 +5,6 @@ import { ballotOf } from "../../../course/scenarios/learner-functions.ts";
 import { slot, slotProposal, value } from "../../core/shapes.ts";
 import { exerciseWithPort } from "../../core/exercise.ts";
 import { allOf, ifSuspect } from "../../core/generated.ts";
-import { abridged } from "../../core/transcript.ts";
 import { proposing } from "./proposing.ts";
 import { everyRun } from "./model.ts";
 import { askingWrongly, choosingWrongly, planningWrongly } from "./mutants.ts";
@@ -31,8 +30,12 @@ const payment = (slot: number, payment: string, round: number) => ({
   payment,
 });
 
-const declared = (state: TextLogNode): object =>
-  abridged(state, { promised: state.promised, log: state.log, replica: { next: state.replica.next } });
+/** The fields that the stub declares, which are all that a printed call may pass. */
+const declared = (state: TextLogNode): object => ({
+  promised: state.promised,
+  log: state.log,
+  replica: { next: state.replica.next },
+});
 
 const ofSlot = "The leader must propose the value with the highest reported ballot in this slot.";
 

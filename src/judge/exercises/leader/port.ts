@@ -37,7 +37,6 @@ export const port = portOfFunctions<LeaderModule>(
   ["valuesToPropose", "firstSlotToPrepare", "reports"],
   {
     provides: { "paxoslab/protocols/multi-paxos": ["noOp", "commandsIn"] },
-    formerNames: { valuesToPropose: "agenda", firstSlotToPrepare: "asksFrom" },
     rules: (module) => ({ leaderRules: () => leaderRules(module) }),
   },
 );

@@ -3,7 +3,6 @@ import type { Time } from "../../../protocols/core/index.ts";
 import { exerciseWithPort } from "../../core/exercise.ts";
 import { allOf, ifSuspect } from "../../core/generated.ts";
 import { quorumsSource } from "../../core/quorum-specs.ts";
-import { abridged } from "../../core/transcript.ts";
 import { mutants } from "./mutants.ts";
 import { port, type LeaseNode, type LeaseRole } from "./port.ts";
 import { refusals, serving } from "./roles.ts";
@@ -19,17 +18,18 @@ const anyTimeout = 1_000_000;
 const withMajorities = "holds the lease while a majority of the members refuses other candidates";
 const withOtherQuorums = "uses the given quorums, which need not be majorities";
 
+/** The fields that the stub declares, which are all that a printed call may pass. */
 function declaredRole(role: LeaseRole): object {
   if (role.kind === "following") return role;
-  if (role.kind === "campaigning") return abridged(role, { kind: role.kind });
+  if (role.kind === "campaigning") return { kind: role.kind };
   const lease = role.lease && { until: role.lease.until, servesFrom: role.lease.servesFrom };
-  return abridged(role, { kind: role.kind, prepared: role.prepared, lease });
+  return { kind: role.kind, prepared: role.prepared, lease };
 }
 
 function declaredState(state: LeaseNode): object {
   const { next } = state.replica;
   const configurations = state.replica.configurations.map(({ number, from }) => ({ number, from }));
-  return abridged(state, { role: declaredRole(state.role), replica: { next, configurations } });
+  return { role: declaredRole(state.role), replica: { next, configurations } };
 }
 
 /** Gray and Cheriton, *Leases* (1989), section 3.1; Ongaro's thesis (2014), section 6.4.1. */

@@ -18,6 +18,24 @@ export interface LeaseNode extends Omit<LibraryNode, "role" | "replica" | "snaps
   readonly snapshot: LeaseReplica;
 }
 
+function leaseRole(role: LibraryNode["role"]): LeaseRole {
+  if (role.kind !== "following") return role;
+  const { isPatient, ...others } = role;
+  return { ...others, isTimerRunning: isPatient };
+}
+
+const leaseReplica = ({ tenures, ...others }: LibraryNode["replica"]): LeaseReplica => ({
+  ...others,
+  configurations: tenures,
+});
+
+const leaseNode = (state: LibraryNode): LeaseNode => ({
+  ...state,
+  role: leaseRole(state.role),
+  replica: leaseReplica(state.replica),
+  snapshot: leaseReplica(state.snapshot),
+});
+
 export interface Answered {
   readonly node: NodeId;
   readonly sentAt: Time;
@@ -47,18 +65,12 @@ export const port = portOfFunctions<LeaseModule, LeaseCalls>(
   "lease.ts",
   ["mustRefuse", "leaseFrom", "leaseLength", "leaseUntil", "mayServe"],
   {
-    formerNames: {
-      mustRefuse: "isLoyal",
-      timeout: "patience",
-      isTimerRunning: "isPatient",
-      configurations: "tenures",
-    },
     rules: ({ mustRefuse, leaseFrom, leaseLength, mayServe }) => ({
       leaseRules: () => ({
-        isLoyal: mustRefuse,
+        isLoyal: (role: LibraryNode["role"], candidate: NodeId) => mustRefuse(leaseRole(role), candidate),
         leaseFrom,
         leaseLength: (timeout: Duration, clockDrift: number) => leaseLength({ timeout, clockDrift }),
-        mayServe,
+        mayServe: (state: LibraryNode, now: Time) => mayServe(leaseNode(state), now),
       }),
     }),
     calls: {

@@ -35,7 +35,6 @@ export const port = portOfFunctions<ReconfigurationModule, ReconfigurationCalls>
   "reconfiguration.ts",
   ["inForceFrom", "configurationAt", "hasVote", "prepareRecipients", "mayPropose"],
   {
-    formerNames: { configurationAt: "governs", prepareRecipients: "asksWhom" },
     rules: (module) => ({ reconfigurationRules: () => rulesOf(module) }),
     calls: {
       hasVote: ({ hasVote }, node, quorums) => hasVote(node, quorumSystem(quorums)),

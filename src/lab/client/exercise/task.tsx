@@ -5,15 +5,12 @@ import { hinglish, readingLanguage, translate } from "../ui/reading-language.ts"
 import { Button } from "../ui/controls.tsx";
 import { useMemo } from "preact/hooks";
 import { createMarkdown } from "../../../kernel/ipynb/browser.ts";
-import { markdownInFormerNames } from "../../../judge/core/index.ts";
-import { formatList } from "../../../text/index.ts";
 import { safeHtml } from "../outputs/sanitize.ts";
 import type { ExerciseProps } from "../model/exercise.ts";
 
 /** The exercise's description and contract. */
 export function TaskText({ model, isWide }: ExerciseProps & { readonly isWide: boolean }) {
   const { exercise } = model;
-  const renamings = Object.entries(model.formerNames.value?.formerNames ?? {});
   const task = taskToRead(exercise);
   const lang = task === exercise ? undefined : hinglish;
   const isFile = useHost().keepsWorkIn === "files";
@@ -23,18 +20,11 @@ export function TaskText({ model, isWide }: ExerciseProps & { readonly isWide: b
       {exercise.hinglish && (
         <LanguageSwitch corrections={`notebooks/hinglish/exercises/${exercise.slug}.md`} />
       )}
-      {renamings.length > 0 && (
-        <p class="soft">
-          <Sentence
-            text={`You began your file with an earlier release, so this task uses its names: ${formatList(renamings.map(([current, former]) => `\`${former}\` for \`${current}\``))}. Reset gives you the current stub, with any helpers that your file lacks.`}
-          />
-        </p>
-      )}
-      <Markdown model={model} text={task.introduction} lang={lang} />
+      <Markdown text={task.introduction} lang={lang} />
       {task.contract !== "" && (
         <details class="contract" open={isWide}>
           <summary>{translate("Full contract")}</summary>
-          <Markdown model={model} text={task.contract} lang={lang} />
+          <Markdown text={task.contract} lang={lang} />
         </details>
       )}
       {isFile && model.solution.revision.value !== null && (
@@ -65,7 +55,7 @@ export function Hints({ model }: ExerciseProps) {
           .map((index) => (
             <details key={index} open={index === model.openHint.value}>
               <summary>{hints[index]!.title}</summary>
-              <Markdown model={model} text={hints[index]!.text} />
+              <Markdown text={hints[index]!.text} />
             </details>
           ))}
       </div>
@@ -79,14 +69,8 @@ export function Hints({ model }: ExerciseProps) {
 }
 
 /** A part of the task, in the names that the learner's solution uses. */
-function Markdown({
-  model,
-  text,
-  lang,
-}: ExerciseProps & { readonly text: string; readonly lang?: string | undefined }) {
-  const names = model.formerNames.value;
-  const worded = names ? markdownInFormerNames(names, text) : text;
-  const html = useMemo(() => createMarkdown(safeHtml).render(worded).html, [worded]);
+function Markdown({ text, lang }: { readonly text: string; readonly lang?: string | undefined }) {
+  const html = useMemo(() => createMarkdown(safeHtml).render(text).html, [text]);
   return <div class="prose" lang={lang} dangerouslySetInnerHTML={{ __html: html }} />;
 }
 

@@ -1,4 +1,5 @@
 /// <reference types="vite/types/importMeta.d.ts" />
+import { isOwnSpecifier, missingEntryPoint } from "../../../text/index.ts";
 
 /** The course's modules that work in a browser, each loaded on first import. */
 const modules: Readonly<Record<string, () => Promise<object>>> = {
@@ -40,7 +41,12 @@ export const courseModule = async (specifier: string): Promise<object> =>
 async function importModule(specifier: string, known: typeof modules): Promise<object> {
   const load =
     known[specifier] ?? protocolsAndSystems[`${specifier.replace(/^paxoslab/, "../../../api")}.ts`];
-  if (load === undefined)
-    throw new Error(`“${specifier}” is not available in the browser, only in the local kernel.`);
-  return load();
+  if (load !== undefined) return load();
+  const isOnlyLocal =
+    !isOwnSpecifier(specifier) || specifier === "paxoslab/vitest" || specifier in slowModules;
+  throw new Error(
+    isOnlyLocal
+      ? `“${specifier}” is not available in the browser, only in the local kernel.`
+      : missingEntryPoint(specifier),
+  );
 }

@@ -1,6 +1,5 @@
 import { computed, signal, type Signal } from "@preact/signals";
-import type { PortNames, StageProgress } from "../../../judge/core/index.ts";
-import { usesFormerNames } from "../../../judge/submission/source-text.ts";
+import type { StageProgress } from "../../../judge/core/index.ts";
 import type { Exercise, ExerciseProgress, JudgedCase } from "../../host/exercises.ts";
 import type { PageHost } from "../../host/host.ts";
 import type { Language, TypeProblem } from "../../host/kernel.ts";
@@ -75,12 +74,6 @@ export class ExerciseModel {
       if (kind === "saved" && this.check.peek().kind === "failed") this.check.value = { kind: "none" };
     });
   }
-
-  /** The exercise's renamings while the solution is written in the former names, and otherwise null. */
-  readonly formerNames = computed<PortNames | null>(() => {
-    const { renamed } = this.exercise;
-    return renamed && usesFormerNames(renamed, this.solution.text.value) ? renamed : null;
-  });
 
   /** Whether the latest check has failed a project or found a failing run, so that the page is laid out as a debugger. */
   readonly isDebugging = computed<boolean>(() => {

@@ -24,14 +24,7 @@ import { startWorker } from "../in-browser/start-worker.ts";
 /** What `paxoslab site` writes into `exercise.json`. */
 type ExerciseText = Pick<
   Exercise,
-  | "introduction"
-  | "contract"
-  | "hints"
-  | "hinglish"
-  | "stages"
-  | "renamed"
-  | "importable"
-  | "isReferenceHidden"
+  "introduction" | "contract" | "hints" | "hinglish" | "stages" | "importable" | "isReferenceHidden"
 >;
 
 /** The exercise methods of the site's host. Solutions are judged in a web worker, by the same judge as in the CLI. */

@@ -24,10 +24,7 @@ export async function importableIn(slug: string, stub: string): Promise<readonly
   return [...found.values()];
 }
 
-/**
- * The names that an entry point lists. This leaves out the deprecated and internal ones, which it re-exports from `compat`
- * with `export *` (see src/api/README.md).
- */
+/** The names that an entry point lists. */
 async function exportsOf(module: string) {
   const path = /^paxoslab\/([\w/-]+)$/.exec(module)?.[1];
   // The package ships only the declarations.

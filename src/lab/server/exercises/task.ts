@@ -21,16 +21,12 @@ export function parseTask(readme: string): Task {
 }
 
 /** Reads an exercise's task, with its Hinglish translation if that is up to date, and the stages of a project. */
-export async function readTask(
-  slug: string,
-): Promise<Task & Pick<Exercise, "hinglish" | "stages" | "renamed">> {
+export async function readTask(slug: string): Promise<Task & Pick<Exercise, "hinglish" | "stages">> {
   const readme = await readText(join(handedOut(slug), "README.md"));
   const file = join(packageRoot, "notebooks/hinglish/exercises", `${slug}.md`);
   const hinglish = translated(await readTranslationFile(file), "task", readme);
-  const port = catalogued(slug).packed ? undefined : (await loadExercise(slug)).port;
   return {
     ...parseTask(readme),
-    ...(port?.formerNames && { renamed: { exports: port.exports, formerNames: port.formerNames } }),
     ...(hinglish !== undefined && { hinglish: parseTask(hinglish) }),
     ...(catalogued(slug).isProject && { stages: stagesOf(await loadExercise(slug)) }),
   };

@@ -3,8 +3,6 @@ export {
   type LinearizabilityVerdict,
   checkLinearizability,
   type JudgedCalls,
-  judgedCalls,
-  callLines,
 } from "./check.ts";
 export type { Counterexample } from "./counterexample.ts";
 export {
@@ -51,8 +49,6 @@ export {
   type RegisterOperation,
   type RegisterResult,
   register,
-  type SetOperation,
-  type SetResult,
   growingSet,
   sortedElements,
   type TransactionStep,

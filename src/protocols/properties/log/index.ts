@@ -6,4 +6,4 @@ export {
   appliedInOrder,
   atMostOnce,
 } from "./agreement.ts";
-export { type SessionLens, sessionHistory, type AskedLens, onlyAskedExecuted } from "./sessions.ts";
+export { type SessionLens, sessionHistory } from "./sessions.ts";

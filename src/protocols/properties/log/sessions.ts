@@ -1,17 +1,14 @@
 import {
   emptyArray,
   endOf,
-  formatData,
   itemAt,
-  sameData,
   withItem,
   type Observation,
-  type Property,
   type SparseArray,
   type ProtocolTypes,
 } from "../../core/index.ts";
 import { historyFrom, type History, type HistoryEvent } from "../linearizability/history.ts";
-import { describeViolation, type CommandName, type Violation } from "./agreement.ts";
+import { type CommandName } from "./agreement.ts";
 
 /** Extracts the commands of clients from a protocol's requests, and their results from its decisions. */
 export interface SessionLens<V extends ProtocolTypes, Operation, Result> {
@@ -70,50 +67,5 @@ export function callIn<V extends ProtocolTypes, Operation, Result>(
       operation,
       client: sequence < endOf(before) ? abandonedClient : client,
     },
-  };
-}
-
-/** Extracts the commands that clients submit and the commands that nodes execute. */
-export interface AskedLens<V extends ProtocolTypes> {
-  readonly asked: (request: V["request"]) => (CommandName & { readonly operation: unknown }) | null;
-  readonly executed: (
-    decision: V["decision"],
-  ) => readonly (CommandName & { readonly command: unknown })[] | null;
-}
-
-interface AskedMemory {
-  /** Indexed by client and then by sequence number. */
-  readonly asked: SparseArray<SparseArray<{ readonly operation: unknown }>>;
-  readonly flaw: Violation | null;
-}
-
-/** Validity for a log: every executed command was submitted, unaltered, by the client to which it is attributed. */
-export function onlyAskedExecuted<V extends ProtocolTypes>(lens: AskedLens<V>): Property<V, AskedMemory> {
-  return {
-    name: "only what clients asked for is executed",
-    initial: { asked: emptyArray, flaw: null },
-    watches: ["request", "decide"],
-    observe(memory, node, event) {
-      if (event.kind === "request") {
-        const submitted = lens.asked(event.request);
-        if (submitted === null) return memory;
-        const { client, sequence, operation } = submitted;
-        const before = itemAt(memory.asked, client) ?? emptyArray;
-        if (itemAt(before, sequence) !== null) return memory;
-        return {
-          ...memory,
-          asked: withItem(memory.asked, client, withItem(before, sequence, { operation })),
-        };
-      }
-      const executed = event.kind === "decide" ? lens.executed(event.decision) : null;
-      const invented = executed?.find(({ client, sequence, command }) => {
-        const submitted = itemAt(itemAt(memory.asked, client) ?? emptyArray, sequence);
-        return submitted === null || !sameData(submitted.operation, command);
-      });
-      if (invented === undefined) return memory;
-      const what = `${formatData(invented.command)} as client ${invented.client}'s command ${invented.sequence}`;
-      return { ...memory, flaw: { node, problem: `executed ${what}, which the client did not ask for` } };
-    },
-    violation: ({ flaw }) => describeViolation(flaw),
   };
 }

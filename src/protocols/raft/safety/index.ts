@@ -52,43 +52,6 @@ function termLed<S, C, R>(message: Raft<S, C, R>["message"]): number | null {
   return message.kind === "append-entries" || message.kind === "install-snapshot" ? message.term : null;
 }
 
-interface Memory {
-  /** The highest index that any server has applied. */
-  readonly applied: number;
-  /** For each client, the value of `applied` when it submitted its latest read. */
-  readonly asked: SparseArray<{ readonly sequence: number; readonly applied: number }>;
-  readonly broken: string | null;
-}
-
-/** No read is stale: it reflects every entry that any server had applied when the client submitted it. */
-export function freshReads<S, C, R>(): Property<Raft<S, C, R>, Memory> {
-  return {
-    name: "fresh reads",
-    initial: { applied: 0, asked: emptyArray, broken: null },
-    watches: ["request", "decide"],
-    observe(memory, node, event) {
-      if (event.kind === "request" && event.request.kind === "read") {
-        const { client, sequence } = event.request;
-        if (itemAt(memory.asked, client)?.sequence === sequence) return memory;
-        return { ...memory, asked: withItem(memory.asked, client, { sequence, applied: memory.applied }) };
-      }
-      if (event.kind !== "decide") return memory;
-      const { decision } = event;
-      if (decision.kind === "applied" && decision.index > memory.applied)
-        return { ...memory, applied: decision.index };
-      if (decision.kind !== "read" || memory.broken !== null) return memory;
-      const asked = itemAt(memory.asked, decision.client);
-      if (asked === null || asked.sequence !== decision.sequence || decision.index >= asked.applied)
-        return memory;
-      const broken =
-        `node ${node} answers a read from a replica with the entries up to index ${decision.index}, ` +
-        `but index ${asked.applied} had been applied before the client asked`;
-      return { ...memory, broken };
-    },
-    violation: ({ broken }) => broken,
-  };
-}
-
 /** The last known persistent state of each server. */
 type Disks<S, C, R> = readonly (PersistentState<S, C, R> | null)[];
 
@@ -115,7 +78,7 @@ interface AppendOnlyMemory<S, C, R> {
 }
 
 /** Leader Append-Only: a leader never overwrites or deletes entries in its log; it only appends new entries (figure 3). */
-export function leaderAppendOnly<S, C, R>(): Property<Raft<S, C, R>, AppendOnlyMemory<S, C, R>> {
+function leaderAppendOnly<S, C, R>(): Property<Raft<S, C, R>, AppendOnlyMemory<S, C, R>> {
   return {
     name: "leader append-only",
     initial: { disks: [], led: [], flaw: null },
@@ -177,7 +140,7 @@ interface CompletenessMemory<S, C, R> {
  * The leader that commits an entry is the first to apply it, so the monitor takes the persisted term of the first server to apply
  * an entry as the term in which it was committed.
  */
-export function leaderCompleteness<S, C, R>(): Property<Raft<S, C, R>, CompletenessMemory<S, C, R>> {
+function leaderCompleteness<S, C, R>(): Property<Raft<S, C, R>, CompletenessMemory<S, C, R>> {
   return {
     name: "leader completeness",
     initial: { disks: [], committed: emptyArray, led: emptyArray, flaw: null },
@@ -241,7 +204,7 @@ interface Known<C> {
  * By induction, it is enough to check that such entries have the same content and that their predecessors have the same
  * term.
  */
-export function logMatching<S, C, R>(): Property<Raft<S, C, R>, MatchingMemory<S, C, R>> {
+function logMatching<S, C, R>(): Property<Raft<S, C, R>, MatchingMemory<S, C, R>> {
   return {
     name: "log matching",
     initial: { disks: [], known: emptyArray, flaw: null },

@@ -12,7 +12,7 @@ import { python, whyNoPython } from "../../../support/python.ts";
 import { needs } from "../../../support/needs.ts";
 import { chartExamples } from "../../../kernel/e2e/chart-examples.ts";
 import { newSession } from "../../../kernel/e2e/session.ts";
-import { ownSpec, type KernelSpec } from "../../../../src/kernel/client/index.ts";
+import { type KernelSpec } from "../../../../src/kernel/client/index.ts";
 
 const run = promisify(execFile);
 
@@ -42,19 +42,6 @@ it("the kernel package has the same version and dependency versions as paxoslab"
 
 it("the kernel package's CLI rejects an unknown command", async () => {
   await expect(command("lab")).rejects.toMatchObject({ code: 2, stderr: expect.stringContaining("lab") });
-});
-
-it("the kernel package still has the files that its earlier versions started", async () => {
-  const { stdout } = await run(process.execPath, [
-    join(folder, "dist/programs/cli/kernel-bin.js"),
-    "--version",
-  ]);
-  expect(stdout).toContain(whole.version);
-  const argv = [process.execPath, join(folder, "dist/notebook/kernel/main.js"), "{connection_file}"];
-  const session = await newSession({ spec: { ...ownSpec(), argv } });
-  expect((await session.run("6 * 7")).shown.at(-1)?.[1]).toMatchObject({
-    "text/plain": expect.stringContaining("42"),
-  });
 });
 
 /** Prints what Jupyter's own client gets for each cell: its result, or its error. */

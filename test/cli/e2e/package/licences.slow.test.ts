@@ -7,7 +7,7 @@ import { fillKernelPackage } from "../../../../dev/kernel-package.ts";
 import { root } from "../../../../dev/places.ts";
 import manifest from "../../../../package.json" with { type: "json" };
 import { mimeBundle } from "../../../../src/figures/mime.ts";
-import { embedPlotlyAgain } from "../../../../src/api/deprecated/figures/html.ts";
+import { embedPlotlyAgain } from "../../../support/fixtures/figures/html.ts";
 import { renderHtml, type Cell } from "../../../../src/kernel/ipynb/index.ts";
 import { licenceFiles } from "../../../../src/lab/host/licence-files.ts";
 import { readClient } from "../../../../src/site/client-files.ts";

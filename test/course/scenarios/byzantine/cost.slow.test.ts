@@ -5,7 +5,7 @@ import {
   faultTolerantProtocols,
   viewChangeCosts,
 } from "../../../../src/course/scenarios/index.ts";
-import { unsigned } from "../../../../src/api/deprecated/scenarios/byzantine/unsigned.ts";
+import { unsigned } from "../../../support/fixtures/scenarios/byzantine/unsigned.ts";
 
 /** What papers have a command cost that is asked by a client elsewhere, with n replicas. */
 const byHand: Readonly<Record<string, { messages: (n: number) => number; delays: (n: number) => number }>> = {

@@ -10,7 +10,7 @@ import { separateRoles } from "../../../../src/protocols/single-decree/model.ts"
 import { counterexample } from "../../../../src/tools/verify/index.ts";
 import { familyNamed } from "../../../../src/protocols/models.ts";
 import { compareBallots, type Ballot, resolveSettings } from "../../../../src/protocols/core/index.ts";
-import { refinesVoting } from "../../../../src/api/deprecated/protocols/properties/voting.ts";
+import { refinesVoting } from "../../../support/fixtures/protocols/properties/voting.ts";
 import { systemUnderTest } from "../../../protocols/conformance/consensus.ts";
 import { bank, mutants } from "./bank.ts";
 import { easyToAccept, easyToPrepare, formatBounds, trio, ask, type Bounds } from "./bounds.ts";

@@ -1,5 +1,5 @@
 import { drawStorm } from "../../../../src/engine/sim/index.ts";
-import { weather } from "../../../../src/api/sim.ts";
+import { runStorm } from "../../../../src/engine/sim/storm.ts";
 import { storms, systemUnderTest } from "../../../protocols/conformance/consensus.ts";
 import { bank, mutants } from "./bank.ts";
 import { formatBounds } from "./bounds.ts";
@@ -14,7 +14,7 @@ export function stormsUntilFound(mutant: Mutant): number | null {
   const subject = systemUnderTest(candidate);
   const profile = storms(candidate);
   for (let seed = 1; seed <= patience; seed++) {
-    if (weather(subject, drawStorm(profile, seed)).violation !== null) return seed;
+    if (runStorm(subject, drawStorm(profile, seed)).violation !== null) return seed;
   }
   return null;
 }

@@ -9,7 +9,7 @@ import {
   type Run,
   type Storm,
 } from "../../../../src/engine/sim/index.ts";
-import { weather } from "../../../../src/api/sim.ts";
+import { runStorm } from "../../../../src/engine/sim/storm.ts";
 import { storms, systemUnderTest } from "../../../protocols/conformance/consensus.ts";
 import { acceptorMutants } from "./acceptor.ts";
 import { mutants } from "./bank.ts";
@@ -33,13 +33,14 @@ describe.each(acceptorMutants)("planted bug: $name", (mutant) => {
     const { failure } = swarm({ ...systemUnderTest(candidate), storms: storms(candidate), runs: patience });
     if (failure === null) expect.fail(`${patience} storms have not found it`);
     const { storm, shrunk, run } = failure;
-    const fails = (trial: Storm<V>): boolean => weather(systemUnderTest(candidate), trial).violation !== null;
+    const fails = (trial: Storm<V>): boolean =>
+      runStorm(systemUnderTest(candidate), trial).violation !== null;
 
     expect(() => assertNoViolation(run)).toThrow(
       `(seed ${storm.seed}, after ${run.trace.events.length} events`,
     );
     expect(drawStorm(storms(candidate), storm.seed)).toEqual(storm);
-    expect(formatTrace(weather(systemUnderTest(candidate), shrunk).trace)).toBe(formatTrace(run.trace));
+    expect(formatTrace(runStorm(systemUnderTest(candidate), shrunk).trace)).toBe(formatTrace(run.trace));
     expect(withEachChunkRemoved(shrunk, 1).filter(fails)).toEqual([]);
   });
 });

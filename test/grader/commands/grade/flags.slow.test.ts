@@ -6,6 +6,7 @@ import { grade } from "../../../../src/grader/commands/grade/run.ts";
 import { folderOfTest } from "../../../support/folders.ts";
 import { writeFiles } from "../../fixtures.ts";
 import { oneHomework, right, stub } from "./one-homework.ts";
+import { solutionsOf040 } from "../../../released/solutions/index.ts";
 import { captureTerminal } from "./terminal.ts";
 
 const confirmed = (student: string, change = "points: 0") =>
@@ -37,20 +38,40 @@ describe("a submission", () => {
   });
 });
 
+async function gradeOne(slug: string, text: string, name = `${slug}.ts`) {
+  const [folder, said] = [folderOfTest(), captureTerminal()];
+  const [submissions, out] = [join(folder, "submissions"), join(folder, "report.json")];
+  await writeFiles(submissions, { [`Asha/${name}`]: text });
+  const flags = { format: "json", exercise: [slug], allowWeakIsolation: true, jobs: 1, out } as const;
+  return { code: await grade([submissions], flags), said, folder, report: out };
+}
+
+describe("a solution in the names of release 0.4.0", () => {
+  it.each(solutionsOf040)(
+    "of $slug is flagged, with a pointer to the upgrade notes",
+    async ({ slug, text }) => {
+      const { code, said } = await gradeOne(slug, text);
+      expect(code).toBe(5);
+      expect(said()).toContain("docs/upgrading.md");
+    },
+  );
+
+  const { text } = solutionsOf040.find(({ slug }) => slug === "leader")!;
+  const cell = { cell_type: "code", source: text, metadata: {}, outputs: [], execution_count: null };
+  it.each([
+    ["homework.ts", text],
+    ["homework.ipynb", JSON.stringify({ nbformat: 4, nbformat_minor: 4, metadata: {}, cells: [cell] })],
+  ])("is flagged in a file called %s too", async (name, contents) => {
+    expect((await gradeOne("leader", contents, name)).code).toBe(5);
+  });
+});
+
 describe("one slip that fails most checks", () => {
   const solutionOf = (slug: string) =>
     readFileSync(new URL(`../../../../solutions/${slug}/${slug}.ts`, import.meta.url), "utf8");
   const withoutImport = (slug: string, name: string) => solutionOf(slug).replace(`${name},`, "");
   const choosingBallots = (code: string) =>
     solutionOf("proposer").replace("const ballot = nextBallot", `${code}; $&`);
-
-  async function gradeOne(slug: string, text: string) {
-    const [folder, said] = [folderOfTest(), captureTerminal()];
-    const [submissions, out] = [join(folder, "submissions"), join(folder, "report.json")];
-    await writeFiles(submissions, { [`Asha/${slug}.ts`]: text });
-    const flags = { format: "json", exercise: [slug], allowWeakIsolation: true, jobs: 1, out } as const;
-    return { code: await grade([submissions], flags), said, folder, report: out };
-  }
 
   it.each([
     [

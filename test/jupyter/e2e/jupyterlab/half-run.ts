@@ -26,7 +26,7 @@ import * as scenarios from "paxoslab/scenarios";
 import { check as checkExercise } from "paxoslab/study";
 const copies = scenarios.readWriteQuorums.run({ reads: figures.knob("R", { from: 1, to: 3, start: 2 }) });
 figures.show(figures.historyTimeline(copies.summary.history, scenarios.registerLook));
-figures.show(figures.logFigure(scenarios.bmcCutOff.run().trace, scenarios.wardLogView));
+figures.show(figures.logFigure(scenarios.bmcSeat.run({ payments: 3 }).trace, scenarios.wardLogView));
 figures.show(figures.blockTree(scenarios.twoBranches.run().run));
 figures.show(await checkExercise("acceptor"));
 console.log("The cell has ended.");`,

@@ -14,7 +14,8 @@ afterEach(async () => rm(folder, { recursive: true }));
 
 /** A lesson with one run, and a text before and after it. */
 function lesson({ seed, first }: { readonly seed: number; readonly first: string }): Notebook {
-  const code = `import { bmcTakeover } from "paxoslab/scenarios";
+  const takeover = new URL("../../../support/fixtures/scenarios/paxos/takeover.ts", import.meta.url);
+  const code = `import { bmcTakeover } from "${takeover.href}";
 const evening = bmcTakeover.run({ seed: ${seed} });
 let round = 1;`;
   return notebookOf(

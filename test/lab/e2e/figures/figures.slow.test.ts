@@ -9,10 +9,10 @@ import {
   messagesByKind,
   mimeBundle,
   spaceTime,
+  timeToDecide,
   type Figure,
 } from "../../../../src/figures/index.ts";
-import { embedPlotlyAgain } from "../../../../src/api/deprecated/figures/html.ts";
-import { quorumIntersection } from "../../../../src/api/deprecated/figures/plotly/maps.ts";
+import { embedPlotlyAgain } from "../../../support/fixtures/figures/html.ts";
 import { calm, corporation, troubled, wardOf } from "../../../figures/support/runs.ts";
 import { launchBrowser, whyNoBrowser } from "../../../support/browser.ts";
 import { needs } from "../../../support/needs.ts";
@@ -132,7 +132,10 @@ describe("figures in a browser", needs(whyNoBrowser), () => {
   describe("Plotly figures", () => {
     test("are drawn without a network, the second with the library of the first", async () => {
       embedPlotlyAgain();
-      const [first, second] = [htmlOf(quorumIntersection(3)), htmlOf(messagesByKind(troubled().trace))];
+      const [first, second] = [
+        htmlOf(timeToDecide([1_000, 2_000])),
+        htmlOf(messagesByKind(troubled().trace)),
+      ];
       expect(second.length).toBeLessThan(20_000);
       await open(first + second);
       await page.waitForSelector(".js-plotly-plot .heatmaplayer image");
@@ -148,7 +151,7 @@ describe("figures in a browser", needs(whyNoBrowser), () => {
 
     test("take the colour of the page's text", async () => {
       embedPlotlyAgain();
-      await open(`<div style="color:rgb(1, 2, 3)">${htmlOf(quorumIntersection(3))}</div>`);
+      await open(`<div style="color:rgb(1, 2, 3)">${htmlOf(timeToDecide([1_000, 2_000]))}</div>`);
       const title = page.locator(".gtitle");
       await title.waitFor();
       expect(await title.evaluate((words) => getComputedStyle(words).fill)).toBe("rgb(1, 2, 3)");
@@ -156,7 +159,7 @@ describe("figures in a browser", needs(whyNoBrowser), () => {
 
     test("say which cell to rerun if plotly.js is missing", async () => {
       embedPlotlyAgain();
-      htmlOf(quorumIntersection(3));
+      htmlOf(timeToDecide([1_000, 2_000]));
       await open(htmlOf(messagesByKind(troubled().trace)));
       await page.getByText("Run the cell of the first Plotly figure again").waitFor();
     });

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { playbackHtml } from "../../../../src/figures/playback/html.ts";
 import { playbackOf, type Playback } from "../../../../src/figures/player/index.ts";
 import { onlyWitness } from "../../../../src/course/scenarios/index.ts";
-import { andheriWithReport } from "../../../../src/api/deprecated/scenarios/paxos/seats.ts";
+import { andheriWithReport } from "../../../support/fixtures/scenarios/paxos/seats.ts";
 import { relayRun } from "../../../figures/player/debug-run.ts";
 import { needs } from "../../../support/needs.ts";
 import { launchBrowser, whyNoBrowser } from "../../../support/browser.ts";

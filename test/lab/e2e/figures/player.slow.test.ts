@@ -8,7 +8,7 @@ import { explore } from "../../../../src/engine/check/index.ts";
 import { playbackHtml, playbackText } from "../../../../src/figures/playback/html.ts";
 import { player } from "../../../../src/figures/player/index.ts";
 import { committeeRun, propose, separate, steadyNetwork } from "../../../../src/course/scenarios/index.ts";
-import { yourVote } from "../../../../src/api/deprecated/scenarios/voting/repaired-vote.ts";
+import { yourVote } from "../../../support/fixtures/scenarios/voting/repaired-vote.ts";
 import { explorerView, modelNamed, verify } from "../../../../src/tools/verify/index.ts";
 import { displayOf } from "../../../../src/figures/mime.ts";
 import { launchBrowser, whyNoBrowser } from "../../../support/browser.ts";

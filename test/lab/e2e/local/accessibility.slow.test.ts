@@ -5,7 +5,7 @@ import axe from "axe-core";
 import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
 import { explore } from "../../../../src/engine/check/index.ts";
-import { explorerHtml } from "../../../../src/api/deprecated/figures/html.ts";
+import { explorerHtml } from "../../../support/fixtures/figures/html.ts";
 import { explorerView, modelNamed } from "../../../../src/tools/verify/index.ts";
 import { gameLevels } from "../../../../src/course/levels/catalogue.ts";
 import { solutions } from "../../../course/levels/solutions.ts";

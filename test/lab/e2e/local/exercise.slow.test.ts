@@ -1,8 +1,7 @@
-import { copyFile, mkdir, readFile, writeFile } from "node:fs/promises";
+import { copyFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { beforeAll, expect, test } from "vitest";
-import { textIn040 } from "../../../released/solutions/index.ts";
 import { typed } from "../../../support/typed.ts";
 import { describeLab } from "./suite.ts";
 import { fillEditor } from "../../../support/browser.ts";
@@ -126,20 +125,5 @@ describeLab("an exercise in the lab", (visit) => {
       .first()
       .click();
     await page.locator(".beside").getByText("from an editor again").waitFor();
-  });
-
-  test("the task uses the names of a file from an earlier release, until it is reset", async () => {
-    await mkdir(join(visit.exercises, "leader"));
-    await writeFile(join(visit.exercises, "leader/leader.ts"), `${textIn040("leader", "stub")}// begun\n`);
-    page = await visit.open("/exercises/leader");
-    await page.getByText("this task uses its names: agenda for valuesToPropose").waitFor();
-    const task = async (): Promise<string> => (await page.locator(".task .prose").allTextContents()).join();
-    expect(await task()).toContain("console.log(agenda(");
-    expect(await task()).not.toMatch(/valuesToPropose|firstSlotToPrepare/);
-
-    await page.getByRole("button", { name: "Reset" }).click();
-    await page.getByRole("button", { name: "Start again" }).click();
-    await expect.poll(task).toContain("console.log(valuesToPropose(");
-    expect(await page.getByText("this task uses its names").count()).toBe(0);
   });
 });

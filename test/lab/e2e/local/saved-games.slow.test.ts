@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { beforeAll, expect, onTestFinished, test } from "vitest";
 import { player } from "../../../../src/figures/player/index.ts";
 import { lateCall } from "../../../../src/course/scenarios/index.ts";
-import { kurlaAmongTwo } from "../../../../src/api/deprecated/scenarios/paxos/seats.ts";
+import { kurlaAmongTwo } from "../../../support/fixtures/scenarios/paxos/seats.ts";
 import { gameType } from "../../../../src/kernel/ipynb/lesson.ts";
 import { SiteVisit } from "../../../site/e2e/site-visit.ts";
 import type { LessonOnPage } from "./lab-page.ts";
@@ -11,7 +11,8 @@ import { describeLab } from "./suite.ts";
 
 const source = (options: string): string => `import { show } from "paxoslab/figures";
 import { player } from "paxoslab/player";
-import { kurlaAmongTwo, lateCall } from "paxoslab/scenarios";
+import { kurlaAmongTwo } from "${new URL("../../../support/fixtures/scenarios/paxos/seats.ts", import.meta.url).href}";
+import { lateCall } from "${new URL("../../../../src/course/scenarios/paxos/scripted-runs.ts", import.meta.url).href}";
 show(player(lateCall(), ${options}));`;
 
 function lessonWithGame(): string {

@@ -16,7 +16,7 @@ import {
   type ServiceCopy,
   type Waiting,
 } from "../../../../src/protocols/core/index.ts";
-import type { Turn } from "../../../../src/api/core.ts";
+import type { StepResult } from "../../../../src/protocols/core/protocol.ts";
 
 interface LockCommand {
   readonly kind: "acquire" | "release";
@@ -67,7 +67,7 @@ const ask = (node: Node, request: Execute<LockCommand>, { access }: ReturnType<t
   onExecute(node, request, access);
 
 /** The log has committed these commands. */
-function commit(node: Node, commands: readonly ClientCommand<LockCommand>[]): Turn<Node, unknown> {
+function commit(node: Node, commands: readonly ClientCommand<LockCommand>[]): StepResult<Node, unknown> {
   const { executed: _, ...copy } = executeOnce(node.copy, commands, lock);
   return answerClients({ ...node, copy }, copy.sessions, commands);
 }

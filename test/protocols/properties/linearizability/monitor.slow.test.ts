@@ -11,7 +11,6 @@ import {
   type RegisterOperation,
   type RegisterResult,
 } from "../../../../src/protocols/properties/index.ts";
-import { historyThrough } from "../../../../src/api/deprecated/protocols/properties/histories.ts";
 import { always } from "../../../support/always.ts";
 import { subjects, type Subject } from "./histories.ts";
 
@@ -207,9 +206,4 @@ test("the monitor does not match an earlier call's reply to the current call", (
     { invokedAt: 0, returnedAt: 1, result: "ok" },
     { invokedAt: 2, returnedAt: 4, result: 1 },
   ]);
-});
-
-test("historyThrough builds the same history as historyFrom, ignoring a duplicate reply", () => {
-  const events = [invokes(0, write(1)), invokes(1, read), returns(1, 1), returns(0, "ok"), returns(0, "ok")];
-  expect(historyThrough(lens, events.map(observed))).toEqual(historyFrom(events.slice(0, 4)));
 });

@@ -15,7 +15,7 @@ export { type KeyValueOperation, type KeyValueResult, keyValueMap } from "./key-
 export { type LockOperation, type LockResult, type LockState, locks } from "./lock.ts";
 export { type QueueOperation, type QueueResult, fifoQueue } from "./queue.ts";
 export { type RegisterOperation, type RegisterResult, register } from "./register.ts";
-export { type SetOperation, type SetResult, growingSet, sortedElements } from "./set.ts";
+export { growingSet, sortedElements } from "./set.ts";
 export { type TransactionStep, type Transaction, transactions } from "./transactions.ts";
 
 /** The operations that each client performs, in order. */

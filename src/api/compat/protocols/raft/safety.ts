@@ -1,8 +1,0 @@
-// Internal
-export {
-  /** @internal */ electionSafety,
-  /** @internal */ freshReads,
-  /** @internal */ leaderAppendOnly,
-  /** @internal */ leaderCompleteness,
-  /** @internal */ logMatching,
-} from "../../../../protocols/raft/index.ts";

@@ -1,4 +1,0 @@
-// Supported
-export { raftSafety } from "../../../protocols/raft/index.ts";
-
-export * from "../../compat/protocols/raft/safety.ts";

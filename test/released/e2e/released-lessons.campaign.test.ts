@@ -1,3 +1,0 @@
-import { isShort, releasedLessonsRun } from "./released-lessons.ts";
-
-releasedLessonsRun((name) => !isShort(name));

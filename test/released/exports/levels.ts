@@ -1,1 +1,0 @@
-export { attackRule, beatTheChecker, checkInductive, level } from "paxoslab/levels";

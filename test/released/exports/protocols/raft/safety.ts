@@ -1,8 +1,0 @@
-export {
-  electionSafety,
-  freshReads,
-  leaderAppendOnly,
-  leaderCompleteness,
-  logMatching,
-  raftSafety,
-} from "paxoslab/protocols/raft/safety";

@@ -1,1 +1,0 @@
-export { type ToHoldOptions } from "paxoslab/vitest";

@@ -1,4 +1,4 @@
-import { everyFault, randomFaults, unreliableNetwork, simulate } from "../src/engine/sim/index.ts";
+import { defaultFaults, randomFaults, unreliableNetwork, simulate } from "../src/engine/sim/index.ts";
 import { createRandom, majority, nodes, seconds } from "../src/protocols/core/index.ts";
 import { singleDecree, type SingleDecree } from "../src/protocols/single-decree/index.ts";
 import { singleDecreeSafety } from "../src/course/scenarios/index.ts";
@@ -54,7 +54,7 @@ function everythingAtOnce(): Measured {
         { at: 0, action: { kind: "request", node: 1, request: { kind: "propose", value: "roads" } } },
         ...randomFaults<SingleDecree<string>>(
           everybody,
-          { ...everyFault, crashes: 50, until: seconds(1) },
+          { ...defaultFaults, crashes: 50, until: seconds(1) },
           createRandom(1),
         ),
       ],

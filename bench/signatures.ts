@@ -6,7 +6,7 @@ import {
 } from "../src/protocols/byzantine/index.ts";
 import { pbft, type Pbft } from "../src/protocols/pbft/index.ts";
 import { counter } from "../src/course/scenarios/monitoring/clients.ts";
-import { at, calmNetwork, simulate } from "../src/engine/sim/index.ts";
+import { at, reliableNetwork, simulate } from "../src/engine/sim/index.ts";
 import { WireMeter } from "../src/engine/wire/index.ts";
 import { ed25519, hmac } from "./authentication.ts";
 import { formatSeconds, once, secondsFor } from "./measure.ts";
@@ -81,7 +81,7 @@ function groupUnder(authentication: Authentication): object {
       protocol: pbft({ group: byzantineGroup(4), service: counter, authentication }),
       nodes: 4,
       seed: 1,
-      network: calmNetwork,
+      network: reliableNetwork,
       schedule: Array.from({ length: commands }, (_, sequence) =>
         at<Tally>(sequence * milliseconds(100), {
           kind: "request",

@@ -30,7 +30,7 @@ export {
   type PointSummary,
   type PowerLaw,
   type RunResult,
-  sweepHere as runSweep,
+  runSweep,
   type Seeds,
   type Shard,
   type Spread,

@@ -26,7 +26,7 @@ export {
   verifyVersions,
   type VersionResults,
 } from "../tools/verify/index.ts";
-export { problemIn as describeViolation } from "../engine/sim/index.ts";
+export { describeViolation } from "../engine/sim/index.ts";
 export type { AnyModel, KnobName, Settings } from "../protocols/core/index.ts";
 export { type FastBounds, fastPaxosModel } from "../protocols/fast-paxos/index.ts";
 export { modelNamed } from "../protocols/models.ts";

@@ -1,6 +1,6 @@
 import type { Name, Phrasebook, ProtocolTypes } from "../protocols/core/index.ts";
 import { cardOf } from "./playback/cards.ts";
-import type { Letter, Move, Playback, PlayerCard, Sent } from "./playback/data.ts";
+import type { ShownMessage, Move, Playback, PlayerCard, Sent } from "./playback/data.ts";
 
 /**
  * Part of a state space, serialised for the explorer. Repeated items are stored once and referenced by index, and the
@@ -67,7 +67,7 @@ export function explorerPlayback<V extends ProtocolTypes>(
     others: 0,
     you: null,
     cards: views.map((view): PlayerCard => cardOf(view as Parameters<typeof cardOf<V>>[0], phrases, name)),
-    letters: letters.map(({ text }): Letter => {
+    letters: letters.map(({ text }): ShownMessage => {
       const value = valueIn(text);
       return { text, ...(value !== undefined && { value: values.indexOf(value) }) };
     }),

@@ -5,7 +5,7 @@ import type { FastifyInstance, FastifyRequest } from "fastify";
 import * as v from "valibot";
 import {
   Game,
-  eveningFormat,
+  gameFormat,
   pressSchema,
   replySchema,
   type GameMove,
@@ -222,7 +222,7 @@ export function addGameRoutes(
     const participants = createRandom(randomInt(2 ** 32)).shuffle(present);
     const setup = setupFor(cluster, present.length);
     return {
-      counts: await games.add({ step, setup, participants, format: eveningFormat, paxoslab: version }),
+      counts: await games.add({ step, setup, participants, format: gameFormat, paxoslab: version }),
     };
   });
 

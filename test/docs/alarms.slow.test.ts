@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
-import { catalogue, sweepHere } from "../../src/experiments/sweeps/index.ts";
+import { catalogue, runSweep } from "../../src/experiments/sweeps/index.ts";
 import { bmcStaleRead } from "../../src/course/scenarios/index.ts";
 
 const page = await readFile(new URL("../../docs/alarms.md", import.meta.url), "utf8");
@@ -12,7 +12,7 @@ function rowOf(alarm: string): readonly number[] {
   return cells.map((cell) => Number(/[\d,]+/.exec(cell)![0].replaceAll(",", "")));
 }
 
-const sweeps = new Map<string, ReturnType<typeof sweepHere>>();
+const sweeps = new Map<string, ReturnType<typeof runSweep>>();
 
 /** What all runs of the experiment measured. A sweep takes seconds and has every measure, so each runs once. */
 function measured(
@@ -22,7 +22,7 @@ function measured(
 ) {
   const experiment = catalogue.find((one) => one.name === name)!;
   const key = JSON.stringify([name, set]);
-  if (!sweeps.has(key)) sweeps.set(key, sweepHere(experiment, { set }));
+  if (!sweeps.has(key)) sweeps.set(key, runSweep(experiment, { set }));
   return sweeps.get(key)!.runs.map((run) => ("measures" in run ? Math.round(run.measures[measure]!) : NaN));
 }
 

@@ -2,7 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { sweepHere } from "../../src/experiments/sweeps/index.ts";
+import { runSweep } from "../../src/experiments/sweeps/index.ts";
 import { load } from "../../src/experiments/commands/experiment/load.ts";
 import { sourceOf } from "../support/source-of.ts";
 
@@ -19,7 +19,7 @@ it("the experiment in docs/experiments.md shows that a longer head start decides
   );
   const duel = await load(file);
   await rm(folder, { recursive: true });
-  const { summary } = sweepHere(duel, { seeds: 100, set: { nodes: [5], head: [5, 50] } });
+  const { summary } = runSweep(duel, { seeds: 100, set: { nodes: [5], head: [5, 50] } });
   const [soon, later] = summary.map(({ measures }) => measures["decided"]!.mean!);
   expect(later!.high).toBeLessThan(soon!.low!);
 });

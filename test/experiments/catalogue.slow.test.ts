@@ -1,6 +1,6 @@
 import { readdirSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { catalogue, sweepHere } from "../../src/experiments/sweeps/index.ts";
+import { catalogue, runSweep } from "../../src/experiments/sweeps/index.ts";
 import { validateExperiment } from "../../src/experiments/sweeps/plan.ts";
 import { figureOf } from "../../src/experiments/charts/index.ts";
 
@@ -20,7 +20,7 @@ describe("the experiment catalogue", () => {
     "%s is valid, reports its measures, is deterministic and can be plotted",
     (_, experiment) => {
       expect(() => validateExperiment(experiment)).not.toThrow();
-      const sweep = sweepHere(experiment, firstRun);
+      const sweep = runSweep(experiment, firstRun);
       expect(sweep.runs).toHaveLength(1);
       const [run] = sweep.runs;
       expect(run).not.toHaveProperty("error");
@@ -29,7 +29,7 @@ describe("the experiment catalogue", () => {
       const absent = measured.flatMap(([name, value]) => (value === null ? [name] : []));
       // Its first run is a classic one, which has no fast rounds.
       expect(absent).toEqual(experiment.name === "fast-or-classic" ? ["collided"] : []);
-      expect(sweepHere(experiment, firstRun).runs).toEqual(sweep.runs);
+      expect(runSweep(experiment, firstRun).runs).toEqual(sweep.runs);
 
       const { title, data, layout } = figureOf(sweep);
       // On a narrow page there is room for no more.

@@ -1,6 +1,6 @@
 import { milliseconds, nodes } from "paxoslab/core";
 import { fastPaxos, fastPaxosQuorums, type FastPaxos } from "paxoslab/protocols/fast-paxos";
-import { leastFast } from "../../src/protocols/fast-paxos/quorums.ts";
+import { smallestFastQuorum } from "../../src/protocols/fast-paxos/quorums.ts";
 import { crash, steadyNetwork } from "paxoslab/scenarios";
 import { at, simulate } from "paxoslab/sim";
 import { expect, test } from "vitest";
@@ -84,7 +84,7 @@ test("in the Mayor's game, the silent acceptors have voted for the drains, which
 });
 
 test("a fast quorum is three quarters of the acceptors, rounded up", () => {
-  const least = (count: number) => leastFast(count, Math.floor(count / 2) + 1);
+  const least = (count: number) => smallestFastQuorum(count, Math.floor(count / 2) + 1);
   for (let count = 3; count <= 30; count++) expect(least(count)).toBe(Math.ceil(0.75 * count));
   expect(textOf("three-quarters")).toMentionInOrder(least(5), 5, least(7), 7);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { soundJoints } from "../../src/protocols/joined-log/index.ts";
+import { defaultJoints } from "../../src/protocols/joined-log/index.ts";
 import { acceptorRole, type AcceptorRole } from "../../src/protocols/single-decree/index.ts";
 import type { LedgerCommand } from "../../src/protocols/services/index.ts";
 import type { Value } from "../../src/protocols/multi-paxos/index.ts";
@@ -40,7 +40,7 @@ describe("the log composed of separate Paxos roles", () => {
 
   it("is unsafe if acceptorAt forgets promises and votes", () => {
     const joints = {
-      ...soundJoints<LedgerCommand>(),
+      ...defaultJoints<LedgerCommand>(),
       acceptorAt: () => ({ promised: null, accepted: null }),
     };
     const problems = seeds.map((seed) => bmcJoinedStorm.run({ seed, joints }).summary.problem);

@@ -8,7 +8,7 @@ import {
   type Scheduled,
 } from "../../src/protocols/core/index.ts";
 import {
-  soundBatching,
+  defaultBatching,
   type Batching,
   leaderlessLog,
   type LeaderlessLog,
@@ -18,7 +18,7 @@ import { simulate } from "../../src/engine/sim/index.ts";
 const ask = (time: number, client: number, node = 0): Scheduled<LeaderlessLog> =>
   at(milliseconds(time), { kind: "request", node, request: { kind: "ask", client, number: 0 } });
 
-function run(schedule: readonly Scheduled<LeaderlessLog>[], batching: Batching = soundBatching) {
+function run(schedule: readonly Scheduled<LeaderlessLog>[], batching: Batching = defaultBatching) {
   return simulate<LeaderlessLog>({
     protocol: leaderlessLog({
       quorums: majority(nodes(3)),
@@ -106,6 +106,6 @@ describe("the leaderless log rejects an invalid batch from nextBatch", () => {
     ["one by one", ({ queue }) => queue.slice(0, 1), /although the window is full \(2 in flight, window 2\)/],
     ["made up", () => [stranger], /returned command 9 of client 9, which is not in the queue/],
   ])("%s", (_, nextBatch, words) => {
-    expect(() => run(asked, { ...soundBatching, nextBatch })).toThrow(words);
+    expect(() => run(asked, { ...defaultBatching, nextBatch })).toThrow(words);
   });
 });

@@ -1,8 +1,8 @@
-import { calmNetwork, type Network } from "../../src/engine/sim/index.ts";
+import { reliableNetwork, type Network } from "../../src/engine/sim/index.ts";
 import { milliseconds } from "../../src/protocols/core/index.ts";
 
 /** Each message takes 2 ms. */
 export const steadyNetwork: Network = {
-  ...calmNetwork,
+  ...reliableNetwork,
   latency: { kind: "constant", latency: milliseconds(2) },
 };

@@ -6,7 +6,7 @@ import { folderOfTest } from "../support/folders.ts";
 import { outcomeOf } from "./evening-outcome.ts";
 import { unpackSamples } from "./samples.ts";
 
-// If this fails after a change of the rules, do not record it again: see `eveningFormat`.
+// If this fails after a change of the rules, do not record it again: see `gameFormat`.
 it.each(["01e32498", "f1643c5e", "28cd3314", "509acf58", "4cf650b4", "f2ae0208"])(
   "workshop games saved by %s replay with the same votes and steps",
   async (release) => {

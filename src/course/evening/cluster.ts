@@ -1,5 +1,5 @@
 import {
-  Cluster,
+  SimulatedCluster,
   type Environment,
   type StepTaken,
   type Incoming,
@@ -34,7 +34,7 @@ export class GameCluster implements Environment<Paxos> {
   readonly names: readonly string[];
   readonly majority: number;
   readonly protocol: Protocol<Paxos>;
-  readonly cluster: Cluster<Paxos>;
+  readonly cluster: SimulatedCluster<Paxos>;
   readonly steps: StepTaken<Paxos>[] = [];
   readonly tallies = new Map<string, Tally>();
   /** The messages in flight. */
@@ -57,7 +57,7 @@ export class GameCluster implements Environment<Paxos> {
     });
     this.majority = majoritySize(count);
     this.protocol = gameProtocol(count);
-    this.cluster = new Cluster<Paxos>({
+    this.cluster = new SimulatedCluster<Paxos>({
       protocol: { ...this.protocol, step: (...given) => this.#override ?? this.protocol.step(...given) },
       names: this.names,
       clockRates: [],

@@ -8,10 +8,10 @@ import {
 } from "../../protocols/core/index.ts";
 import { answersTo, proposeOwnValue, isRequest, type Paxos } from "./answers.ts";
 import {
-  eveningFormat,
+  gameFormat,
   gameLimits,
   type Answer,
-  type EveningFormat,
+  type GameFormat,
   type GameMove,
   type GameSetup,
   type Press,
@@ -40,7 +40,7 @@ export type Phase = "playing" | "asking" | "told";
  *
  * Invariant: the state is a deterministic function of the setup and the accepted moves. Saved games and workshop rooms
  * store nothing else, so any change in behaviour, including the order of random draws, needs a new
- * {@link eveningFormat}.
+ * {@link gameFormat}.
  */
 export class Game {
   readonly setup: GameSetup;
@@ -57,7 +57,7 @@ export class Game {
   people: number;
   /** The number of messages that players have answered. */
   answered = 0;
-  readonly #format: EveningFormat;
+  readonly #format: GameFormat;
   readonly #race: Race | undefined;
   readonly #moves: GameMove[] = [];
   readonly #random: Random;
@@ -68,7 +68,7 @@ export class Game {
   /** The number of rival proposers started by the script rather than by the instructor. */
   #scripted = 0;
 
-  constructor({ kind, wards, people, seed }: GameSetup, format = eveningFormat) {
+  constructor({ kind, wards, people, seed }: GameSetup, format = gameFormat) {
     this.#format = format;
     this.setup = { kind, wards, people, seed };
     this.wards = new GameCluster(wards);

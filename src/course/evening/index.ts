@@ -12,7 +12,7 @@ export {
   presses,
   type GameKind,
   type SavedGame,
-  eveningFormat,
+  gameFormat,
   pressSchema,
   replySchema,
   wardCount,

@@ -68,11 +68,11 @@ export type GameMove = v.InferOutput<typeof move>;
  *
  * Format 2 differs from format 1 only in the game with rules, which follows the schedule of a `Race`.
  */
-export const eveningFormats = ["paxoslab evening 1", "paxoslab evening 2"] as const;
-export type EveningFormat = (typeof eveningFormats)[number];
+export const gameFormats = ["paxoslab evening 1", "paxoslab evening 2"] as const;
+export type GameFormat = (typeof gameFormats)[number];
 
 /** The format of new games. */
-export const eveningFormat: EveningFormat = "paxoslab evening 2";
+export const gameFormat: GameFormat = "paxoslab evening 2";
 
 /**
  * Limits on the length of a game. Play stops once the number of trace events plus moves exceeds `events`. The limit on
@@ -82,7 +82,7 @@ export const eveningFormat: EveningFormat = "paxoslab evening 2";
 export const gameLimits = { events: 150_000, moves: 200_000 } as const;
 
 export const savedSchema = v.object({
-  format: v.picklist(eveningFormats),
+  format: v.picklist(gameFormats),
   /** The release that wrote the file. Releases up to 0.2.0 did not record it. */
   paxoslab: v.exactOptional(v.string()),
   kind: v.picklist(gameKinds),

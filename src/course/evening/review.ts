@@ -1,5 +1,5 @@
 /** Analyses a finished game: converts it for step-by-step playback, and checks each step against the protocol. */
-import { tell, type TraceEvent } from "../../engine/sim/index.ts";
+import { describeTrace, type TraceEvent } from "../../engine/sim/index.ts";
 import { compareBallots, formatBallot, nodes, type NodeId, type Time } from "../../protocols/core/index.ts";
 import { singleDecreePhrases as phrases } from "../../protocols/single-decree/index.ts";
 import { type Playback, withPicture } from "../../figures/index.ts";
@@ -34,8 +34,8 @@ const networkEvents: Partial<Record<TraceEvent["kind"], string>> = {
 };
 
 export function review(saved: SavedGame): Review {
-  const evening = replay(saved);
-  const { wards } = evening;
+  const game = replay(saved);
+  const { wards } = game;
   const { names, chosen } = wards;
   const { events } = wards.cluster;
   const run = {
@@ -47,7 +47,7 @@ export function review(saved: SavedGame): Review {
   const mistakes = hasRules ? findMistakes(wards) : [];
   const proposers = [...chosen, ...wards.tallies.values()].map(({ ballot }) => ballot.node);
   const culprits = mistakes.filter(({ isHarmless }) => !isHarmless).map(({ node }) => node);
-  const voters = evening.wardsOfPeople.filter((nodeId) => chosen.every((tally) => tally.voters.has(nodeId)));
+  const voters = game.wardsOfPeople.filter((nodeId) => chosen.every((tally) => tally.voters.has(nodeId)));
   const wanted = [...proposers.slice(0, 2), ...culprits, ...proposers, ...voters];
   const shown = [...new Set([...wanted, ...nodes(names.length)])]
     .slice(0, maxLanes)
@@ -55,7 +55,7 @@ export function review(saved: SavedGame): Review {
   const store = new Store(withPicture<Paxos>(phrases, wards.protocol), names);
   // Register the values in the projector's order, so that they get the same colours.
   for (const plan of plans) store.value(plan);
-  const sentences = tell(run.trace, phrases, "brief");
+  const sentences = describeTrace(run.trace, phrases, "brief");
   const lanes = new Map(shown.map((nodeId, lane) => [nodeId, lane]));
   const told = stepsOf(run, {
     store,
@@ -81,7 +81,7 @@ export function review(saved: SavedGame): Review {
       you: null,
       beginning: shown.map((nodeId) => initialCard(run, nodeId, store)),
       inFlight: [],
-      situations: [...situations, { moves: [], ending: endingOf(evening) }],
+      situations: [...situations, { moves: [], ending: endingOf(game) }],
       cards: store.cards,
       letters: store.letters,
       values: store.values,

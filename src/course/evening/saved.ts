@@ -1,7 +1,7 @@
 /** Opens saved games. A file holds only a seed and moves, so a replay must reproduce the game exactly or fail. */
 import * as v from "valibot";
 import { Game } from "./evening.ts";
-import { eveningFormats, gameLimits, savedSchema, type EveningFormat, type SavedGame } from "./moves.ts";
+import { gameFormats, gameLimits, savedSchema, type GameFormat, type SavedGame } from "./moves.ts";
 
 /** Explains why a saved game cannot be opened. The message is a clause, which callers print after "FILE cannot be opened:". */
 export class GameError extends Error {
@@ -27,8 +27,8 @@ export function openGame(data: unknown): Game {
 }
 
 /** @throws GameError unless this release implements the rules of that format. */
-export function requireFormat(format: string, release = "a later version"): EveningFormat {
-  const known = eveningFormats.find((one) => one === format);
+export function requireFormat(format: string, release = "a later version"): GameFormat {
+  const known = gameFormats.find((one) => one === format);
   if (known === undefined)
     throw new GameError(`it was played under the rules of paxoslab ${release}, so update to that version`);
   return known;
@@ -36,17 +36,17 @@ export function requireFormat(format: string, release = "a later version"): Even
 
 /** @throws GameError if a move is invalid, or if the outcome differs from the recorded one. */
 export function replay({ moves, chosen, format, ...setup }: SavedGame): Game {
-  const evening = new Game(setup, format);
-  const invalidMove = moves.findIndex((move) => !evening.take(move));
+  const game = new Game(setup, format);
+  const invalidMove = moves.findIndex((move) => !game.take(move));
   // Files without `chosen` were saved before games had a length limit, so the original may have been longer than this replay.
-  if (evening.isFull && (invalidMove >= 0 || chosen === undefined))
+  if (game.isFull && (invalidMove >= 0 || chosen === undefined))
     throw tooLong(gameLimits.events, "events and moves");
   if (invalidMove >= 0)
     throw new GameError(`move ${invalidMove + 1} of ${moves.length} is not valid after the preceding moves`);
-  const outcome = evening.saved.chosen;
+  const outcome = game.saved.chosen;
   if (chosen !== undefined && JSON.stringify(chosen) !== JSON.stringify(outcome))
     throw new GameError("replaying its moves gives a different result from the recorded one");
-  return evening;
+  return game;
 }
 
 const tooLong = (limit: number, unit: string): GameError =>

@@ -73,15 +73,15 @@ export interface BoardView extends Common {
 /** Every phone asks for the scenes of a finished game, which no later move can change. */
 const scenesByGame = new WeakMap<Game, readonly Scene[]>();
 
-function resultOf(evening: Game): Result {
-  const scenes = scenesByGame.get(evening) ?? scenesOf(evening.wards);
-  scenesByGame.set(evening, scenes);
-  return { ending: endingOf(evening), run: evening.saved, scenes };
+function resultOf(game: Game): Result {
+  const scenes = scenesByGame.get(game) ?? scenesOf(game.wards);
+  scenesByGame.set(game, scenes);
+  return { ending: endingOf(game), run: game.saved, scenes };
 }
 
-function common(evening: Game): Common {
-  const { phase, setup, wards } = evening;
-  const result = phase === "told" ? resultOf(evening) : null;
+function common(game: Game): Common {
+  const { phase, setup, wards } = game;
+  const result = phase === "told" ? resultOf(game) : null;
   return { kind: setup.kind, phase, majority: wards.majority, result };
 }
 
@@ -93,20 +93,20 @@ export function endingOf({ wards }: Game): Ending {
   return { verdict: "broken", text: `${chosen.length === 2 ? "Two" : "Three"} values were chosen: ${list}.` };
 }
 
-export function nodeView(evening: Game, seat: number): NodeView {
-  const nodeId = evening.wardAt(seat);
-  const [call, ...more] = evening.phase === "playing" ? evening.calls[nodeId]! : [];
+export function nodeView(game: Game, seat: number): NodeView {
+  const nodeId = game.wardAt(seat);
+  const [call, ...more] = game.phase === "playing" ? game.calls[nodeId]! : [];
   return {
-    ...common(evening),
-    name: evening.wards.names[nodeId]!,
-    wards: evening.setup.wards,
-    isDown: !evening.wards.cluster.host(nodeId).isUp,
-    isLiar: evening.liars.has(nodeId),
-    hasLostDisk: evening.wards.lostDisks.has(nodeId),
-    notebook: nodeFacts(evening, nodeId),
-    call: call === undefined ? null : describeRequest(evening, call),
+    ...common(game),
+    name: game.wards.names[nodeId]!,
+    wards: game.setup.wards,
+    isDown: !game.wards.cluster.host(nodeId).isUp,
+    isLiar: game.liars.has(nodeId),
+    hasLostDisk: game.wards.lostDisks.has(nodeId),
+    notebook: nodeFacts(game, nodeId),
+    call: call === undefined ? null : describeRequest(game, call),
     waiting: more.length,
-    belief: evening.beliefs.get(seat) ?? null,
+    belief: game.beliefs.get(seat) ?? null,
   };
 }
 
@@ -126,17 +126,17 @@ function nodeFacts({ wards, setup }: Game, nodeId: NodeId): readonly Fact[] {
 }
 
 /** Words a message and its answers for the player, without giving away which answer is correct. */
-function describeRequest(evening: Game, { number, sent }: InboxItem): AskedCall {
+function describeRequest(game: Game, { number, sent }: InboxItem): AskedCall {
   const { message, node } = sent;
-  const possible = evening.answersTo(sent);
+  const possible = game.answersTo(sent);
   const ballot = formatBallot(message.ballot);
   const call = (from: string, text: string, words: Partial<Record<Answer, string>>): AskedCall => {
     const all = { yes: "", hide: "", no: "Refuse", silent: "Ignore", ...words };
     return { number, from, text, answers: [...possible.keys()].map((answer) => [answer, all[answer]]) };
   };
-  const sender = node === sent.to ? "From yourself, as a proposer" : `From ${evening.wards.names[node]}`;
+  const sender = node === sent.to ? "From yourself, as a proposer" : `From ${game.wards.names[node]}`;
   if (message.kind === "accept") {
-    const at = evening.setup.kind === "free" ? "" : `, ballot ${ballot}`;
+    const at = game.setup.kind === "free" ? "" : `, ballot ${ballot}`;
     return call(sender, `“Vote for the ${message.value}${at}.”`, { yes: "Vote for it" });
   }
   if (message.kind === "prepare") {
@@ -155,30 +155,30 @@ function describeRequest(evening: Game, { number, sent }: InboxItem): AskedCall 
 }
 
 export function boardView(
-  evening: Game,
+  game: Game,
   viewer: "projector" | "instructor",
   scene: number | null = null,
 ): BoardView {
-  const { wards, people, answered } = evening;
-  const isRevealed = viewer === "instructor" || evening.phase === "told";
-  const playerNodes = new Set(evening.wardsOfPeople);
+  const { wards, people, answered } = game;
+  const isRevealed = viewer === "instructor" || game.phase === "told";
+  const playerNodes = new Set(game.wardsOfPeople);
   const tallies = isRevealed ? [...wards.tallies.values()] : [];
-  const guesses = [...evening.beliefs.values()];
+  const guesses = [...game.beliefs.values()];
   return {
-    ...common(evening),
+    ...common(game),
     scene,
-    sheet: isRevealed ? revealedSheet(evening, scene) : hiddenSheet(evening),
+    sheet: isRevealed ? revealedSheet(game, scene) : hiddenSheet(game),
     people,
     answered,
     believers: guesses.length,
     isFlooded: wards.isFlooded,
     isLossy: wards.isLossy,
-    isFull: evening.isFull,
+    isFull: game.isFull,
     wards: wards.cluster.hosts.map(({ node, isUp, disk }) => ({
       name: wards.names[node]!,
       hasPerson: playerNodes.has(node),
       isDown: !isUp,
-      isCalled: evening.phase === "playing" && evening.calls[node]!.length > 0,
+      isCalled: game.phase === "playing" && game.calls[node]!.length > 0,
       hasLostDisk: wards.lostDisks.has(node),
       vote: (isRevealed && disk?.acceptor.accepted?.value) || null,
     })),

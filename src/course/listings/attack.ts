@@ -1,6 +1,6 @@
 /** Turns a run that breaks a listing into data for the player, with the lines that ran in each step. */
 import { muted, type Model } from "../../engine/check/index.ts";
-import { originOf, problemIn, tell, type StepTaken } from "../../engine/sim/index.ts";
+import { originOf, describeViolation, describeTrace, type StepTaken } from "../../engine/sim/index.ts";
 import { isFaultyState } from "../../protocols/byzantine/index.ts";
 import {
   sameData,
@@ -51,7 +51,7 @@ export function playbackOfAttack(attack: Attack): Playback | null {
   if (run.violation === null && (attack.title === undefined || run.impossible !== null)) return null;
   const { trace } = run;
   const liars = [...trace.names.keys()].filter((node) => isFaultyState(model.protocol.initial(node)));
-  const problem = problemIn(run)!;
+  const problem = describeViolation(run)!;
   const title =
     attack.title ??
     capitalise(
@@ -61,7 +61,9 @@ export function playbackOfAttack(attack: Attack): Playback | null {
     );
   // The first starts happen at time 0, and only set the scene.
   const playback = counterexamplePlaybackOf(trace, { title, from: 1 });
-  const spans = tell(trace, undefined, "full").filter(({ at, from }) => at > 0 && from < trace.events.length);
+  const spans = describeTrace(trace, undefined, "full").filter(
+    ({ at, from }) => at > 0 && from < trace.events.length,
+  );
   const taken = new Map<number, StepTaken<V>>();
   muted(() => originOf(trace)!.repeat({ onStep: (step) => taken.set(step.event, step) }));
   const steps = listingOf(
@@ -77,7 +79,7 @@ export function playbackOfAttack(attack: Attack): Playback | null {
     }),
   );
   const proven = muted(() => playIn({ ...model, properties: attack.proof(model) }, script));
-  const how = problemIn(proven) === problem ? "" : `: ${problemIn(proven)}`;
+  const how = describeViolation(proven) === problem ? "" : `: ${describeViolation(proven)}`;
   const proofStep = proven.violation && `${capitalise(proven.violation.property)} fails${how}.`;
   const listing = { ...steps, ...(proofStep !== null && { proofStep }) };
   const { sheet, logSheet, pbftSheet } = pictureIn(model.protocol.phrases ?? {}) ?? {};

@@ -34,7 +34,7 @@ import {
   withInvariant,
 } from "./paxos-checks.ts";
 import { oneVoteInABallot, type Rules } from "./paxos-proof.ts";
-import { Cluster, Habits } from "./paxos-runs.ts";
+import { PaxosRehearsal, Habits } from "./paxos-runs.ts";
 import { stuckRun } from "./progress.ts";
 import { withOutsiders } from "./rehearsal.ts";
 import { sizes, wardNames, type Checks, type ScriptedRun } from "./subject.ts";
@@ -122,17 +122,17 @@ function modelOf(
 }
 
 /** Desai only listens, to the votes that were cast before the start. */
-const afterRun = (habits: Habits, Class: ProcessClass, run: Cluster, wanted: string): Model<V> =>
+const afterRun = (habits: Habits, Class: ProcessClass, run: PaxosRehearsal, wanted: string): Model<V> =>
   after(run, run.n + 1, modelOf(habits, Class, run.n, [wanted], [{ value: "", reaches: [] }]));
 
-function fastVotes(Class: ProcessClass, values: readonly string[]): Cluster {
-  const run = new Cluster(Class, values.length, true);
+function fastVotes(Class: ProcessClass, values: readonly string[]): PaxosRehearsal {
+  const run = new PaxosRehearsal(Class, values.length, true);
   for (const [node, value] of values.entries()) run.voteFast(node, value);
   return run;
 }
 
 /** Decides the drains in the fast round with as few votes as possible, gives the pumps the others, and lets the Mayor hear those first. */
-function collision(run: Cluster, order: readonly NodeId[], silent: number): string {
+function collision(run: PaxosRehearsal, order: readonly NodeId[], silent: number): string {
   const { n } = run;
   let votes = 0;
   for (; votes < n && run.decisions.length === 0; votes++) {
@@ -151,7 +151,7 @@ function collision(run: Cluster, order: readonly NodeId[], silent: number): stri
 }
 
 /** The model for a run that was played by hand, in which Desai sends what that run has used. */
-const replaying = (habits: Habits, Class: ProcessClass, { n, supplied }: Cluster): Model<V> => ({
+const replaying = (habits: Habits, Class: ProcessClass, { n, supplied }: PaxosRehearsal): Model<V> => ({
   ...withOutsiders(modelOf(habits, Class, n, ["pumps"], [{ value: "", reaches: [] }]), [n + 1], supplied),
   properties: asProperties([agreement()]),
 });
@@ -160,13 +160,13 @@ function splitQuorums(habits: Habits): ScriptedRun | string {
   for (const n of sizes) {
     // The value that wins a tie may be the one with the lowest acceptor, or the one with the highest.
     const plays = [
-      (run: Cluster): string => splitRun(run, n, n),
+      (run: PaxosRehearsal): string => splitRun(run, n, n),
       ...[nodes(n), nodes(n).toReversed()].flatMap((order) =>
-        [0, 1].map((silent) => (run: Cluster) => collision(run, order, silent)),
+        [0, 1].map((silent) => (run: PaxosRehearsal) => collision(run, order, silent)),
       ),
     ];
     for (const play of plays) {
-      const run = new Cluster(habits.Class, n, true);
+      const run = new PaxosRehearsal(habits.Class, n, true);
       const name = play(run);
       if (run.disagrees)
         return { name, script: run.script, modelOf: (Class) => replaying(habits, Class, run) };

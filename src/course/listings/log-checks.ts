@@ -16,7 +16,7 @@ import type { ProcessClass } from "./class-source.ts";
 import { leftAlone, stuckLog, underNewLeader, type Ending } from "./log-progress.ts";
 import { announcedIsChosen, appliedIsChosen, inEachSlot, sessionsWork } from "./log-proof.ts";
 import { logProtocol, type ListedLog } from "./log-protocol.ts";
-import { command, commandInWords, LogCluster, LogHabits, timeout } from "./log-runs.ts";
+import { command, commandInWords, LogRehearsal, LogHabits, timeout } from "./log-runs.ts";
 import {
   chosenAfterGap,
   lateAccept,
@@ -124,7 +124,7 @@ function underBandra(
   n: number,
   requests: readonly Request[],
 ): Model<V> {
-  const run = new LogCluster(Class, n);
+  const run = new LogRehearsal(Class, n);
   run.elect(bandra, nodes(n));
   const model = modelOf(habits, Class, n, requests);
   const sometimes = [
@@ -155,7 +155,7 @@ function acrossPartition(model: Model<V>): Model<V> {
 /** Gets a payment applied with the first acceptors, and then elects another leader with the last ones. */
 function splitQuorums(habits: LogHabits): ScriptedRun | string {
   for (const n of sizes) {
-    const [run, upwards, downwards] = [new LogCluster(habits.Class, n), nodes(n), nodes(n).toReversed()];
+    const [run, upwards, downwards] = [new LogRehearsal(habits.Class, n), nodes(n), nodes(n).toReversed()];
     const [first, second] = [Math.min(1, Math.max(0, n - 2)), n - 1];
     run.elect(first, upwards.slice(0, habits.promisesFor(n, first)));
     const votes = run.commit(first, habits.pay(60), upwards);

@@ -1,7 +1,7 @@
 /** Checks that a safe log cannot get stuck: after any of many random beginnings, undisturbed nodes must apply new commands. */
 import { createRandom, formatData, nodes, type NodeId, type Random } from "../../protocols/core/index.ts";
 import { formatCount, formatList } from "../../text/index.ts";
-import { command, commandInWords, LogCluster, timeout, type LogHabits } from "./log-runs.ts";
+import { command, commandInWords, LogRehearsal, timeout, type LogHabits } from "./log-runs.ts";
 import { wardNames, type ScriptedRun } from "./subject.ts";
 
 const beginnings = 150;
@@ -13,7 +13,7 @@ const maxDeliveries = 500;
 export interface Ending {
   readonly hasCrashes: boolean;
   readonly play: (
-    run: LogCluster,
+    run: LogRehearsal,
     live: readonly NodeId[],
     payments: readonly unknown[],
     random: Random,
@@ -33,7 +33,7 @@ export function stuckLog(
   const pairs = [0, 1, 2].map((down) => nodes(3).filter((node) => node !== down));
   const canLoseOne = pairs.every((pair) => habits.isChosenBy(3, pair)) && habits.promisesFor(3, 1) <= 2;
   for (let seed = 0; seed < beginnings; seed++) {
-    const [run, random] = [new LogCluster(habits.Class, 3), createRandom(seed, "progress")];
+    const [run, random] = [new LogRehearsal(habits.Class, 3), createRandom(seed, "progress")];
     begin(run, Math.floor(seed / 4), habits, ending.hasCrashes, random);
     const live = canLoseOne && seed % 2 === 1 ? random.pick(pairs) : nodes(3);
     const done = ending.play(run, live, payments, random, canLoseOne);
@@ -49,7 +49,7 @@ export function stuckLog(
 }
 
 function begin(
-  run: LogCluster,
+  run: LogRehearsal,
   steps: number,
   { pay }: LogHabits,
   hasCrashes: boolean,
@@ -67,14 +67,14 @@ function begin(
   run.lose();
 }
 
-function deliverOne(run: LogCluster, among: LogCluster["inFlight"], random: Random): void {
+function deliverOne(run: LogRehearsal, among: LogRehearsal["inFlight"], random: Random): void {
   const chosen = random.pick(among);
   run.deliver((envelope) => envelope === chosen);
 }
 
 function deliverShuffled(
-  run: LogCluster,
-  isDelivered: (envelope: LogCluster["inFlight"][number]) => boolean,
+  run: LogRehearsal,
+  isDelivered: (envelope: LogRehearsal["inFlight"][number]) => boolean,
   random: Random,
 ): void {
   for (let count = 0; count < maxDeliveries && run.inFlight.some(isDelivered); count++)

@@ -20,7 +20,7 @@ export type Payment = (amount: number) => unknown;
 export const timeout: Message = { kind: "timeout" };
 export const command = (value: unknown): Message => ({ kind: "command", value });
 
-export class LogCluster extends Rehearsal {
+export class LogRehearsal extends Rehearsal {
   readonly n: number;
 
   constructor(Class: ProcessClass, n: number) {
@@ -102,7 +102,7 @@ export class LogHabits {
    */
   constructor(Class: ProcessClass, pay: Payment, results: readonly string[] = []) {
     [this.Class, this.pay] = [Class, pay];
-    this.isAbove = orderOfBallots(() => new LogCluster(Class, 3), { first: 0 });
+    this.isAbove = orderOfBallots(() => new LogRehearsal(Class, 3), { first: 0 });
     const run = this.#led(3);
     run.commit(1, pay(60), [1, 0]);
     run.deliver(({ message }) => message.kind === "heartbeat");
@@ -144,7 +144,7 @@ export class LogHabits {
   /** How many of these acceptors have to promise before a node proposes, or Infinity. */
   promisesFor(n: number, leader: NodeId, acceptors: readonly NodeId[] = nodes(n)): number {
     const count = nodes(acceptors.length + 1).find((size) => {
-      const run = new LogCluster(this.Class, n);
+      const run = new LogRehearsal(this.Class, n);
       run.elect(leader, acceptors.slice(0, size));
       run.request(leader, command(this.pay(60)));
       return run.sentOf("accept").length > 0;
@@ -152,8 +152,8 @@ export class LogHabits {
     return count ?? Infinity;
   }
 
-  #led(n: number): LogCluster {
-    const run = new LogCluster(this.Class, n);
+  #led(n: number): LogRehearsal {
+    const run = new LogRehearsal(this.Class, n);
     run.elect(Math.min(1, n - 1), nodes(n));
     return run;
   }

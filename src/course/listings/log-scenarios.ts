@@ -1,12 +1,12 @@
 /** Runs of Multi-Paxos that the searches are too small to reach, and that random runs seldom hit. */
 import { nodes, type NodeId } from "../../protocols/core/index.ts";
-import { command, LogCluster, timeout, type LogHabits } from "./log-runs.ts";
+import { command, LogRehearsal, timeout, type LogHabits } from "./log-runs.ts";
 
 const [bandra, kurla, andheri, dadar, colaba] = [0, 1, 2, 3, 4];
 
 export interface Scenario {
   readonly name: string;
-  readonly runs: (habits: LogHabits) => readonly LogCluster[];
+  readonly runs: (habits: LogHabits) => readonly LogRehearsal[];
 }
 
 /** In the first run Bandra's old promise would hide a chosen value, and in the second its old vote would complete a quorum. */
@@ -17,7 +17,7 @@ export const lateReplies: Scenario = {
       { voters: [kurla, bandra], heard: [andheri] },
       { voters: [], heard: [andheri, kurla] },
     ].map(({ voters, heard }) => {
-      const run = new LogCluster(Class, 3);
+      const run = new LogRehearsal(Class, 3);
       run.takeOver(andheri, [andheri, bandra]);
       run.commit(andheri, pay(60), [bandra]);
       const replies = run.sent.filter(({ from, to }) => from === bandra && to === andheri);
@@ -36,7 +36,7 @@ export const lateReplies: Scenario = {
 export const secondCampaign: Scenario = {
   name: "a candidate that gets too few promises in each of two ballots",
   runs({ Class, pay }) {
-    const run = new LogCluster(Class, 3);
+    const run = new LogRehearsal(Class, 3);
     run.takeOver(bandra, [andheri]);
     run.takeOver(kurla, [kurla, andheri]);
     run.commit(kurla, pay(60), [kurla, andheri]);
@@ -49,7 +49,7 @@ export const secondCampaign: Scenario = {
 export const chosenAfterGap: Scenario = {
   name: "a takeover that finds no vote in slot 0, and a chosen value in slot 1",
   runs({ Class, pay }) {
-    const run = new LogCluster(Class, 3);
+    const run = new LogRehearsal(Class, 3);
     run.takeOver(andheri, [andheri, kurla]);
     for (const amount of [60, 150]) run.request(andheri, command(pay(amount)));
     run.deliver(({ to, message }) => message.kind === "accept" && message["slot"] === 1 && to !== bandra);
@@ -63,7 +63,7 @@ export const chosenAfterGap: Scenario = {
 export const lateAccept: Scenario = {
   name: "a late accept at an acceptor that has voted in a higher ballot, whose prepare it missed",
   runs({ Class, pay }) {
-    const run = new LogCluster(Class, 3);
+    const run = new LogRehearsal(Class, 3);
     run.takeOver(bandra, [bandra, kurla]);
     run.request(bandra, command(pay(60)));
     const accepts = run.inFlight.filter(({ to, message }) => to === kurla && message.kind === "accept");
@@ -79,7 +79,7 @@ export const lateAccept: Scenario = {
 export const voteAheadOfHeartbeat: Scenario = {
   name: "a heartbeat at a follower that holds the only vote in the next slot",
   runs({ Class, pay }) {
-    const run = new LogCluster(Class, 3);
+    const run = new LogRehearsal(Class, 3);
     run.takeOver(bandra, [bandra, kurla]);
     for (const amount of [60, 150]) run.request(bandra, command(pay(amount)));
     run.deliver(({ to, message }) => to === kurla || (to === bandra && message["slot"] === 0));
@@ -96,7 +96,7 @@ export const longLog: Scenario = {
       [bandra, andheri],
       [kurla, andheri],
     ].map((heard) => {
-      const run = new LogCluster(Class, 3);
+      const run = new LogRehearsal(Class, 3);
       run.skipTo(andheri, 9);
       run.elect(andheri, [andheri, kurla]);
       for (const amount of [1, 2]) run.commit(andheri, pay(amount), [andheri]);
@@ -112,7 +112,7 @@ export const longLog: Scenario = {
 export const lateEntries: Scenario = {
   name: "a leader that fetches entries because of a late heartbeat",
   runs({ Class, pay }) {
-    const run = new LogCluster(Class, 3);
+    const run = new LogRehearsal(Class, 3);
     run.takeOver(andheri, [andheri, kurla]);
     run.commit(andheri, pay(60), [andheri, kurla]);
     const heartbeats = run.inFlight.filter(
@@ -135,7 +135,7 @@ export const lateEntries: Scenario = {
 export const lateCommands: Scenario = {
   name: "commands at a leader that has promised a higher ballot",
   runs({ Class, pay }) {
-    const run = new LogCluster(Class, 5);
+    const run = new LogRehearsal(Class, 5);
     const deliver = (kind: string, receivers: readonly NodeId[], slot?: number): void =>
       run.deliver(
         ({ to, message }) => message.kind === kind && message["slot"] === slot && receivers.includes(to),
@@ -157,7 +157,7 @@ export const lateCommands: Scenario = {
 export const replacedVote: Scenario = {
   name: "a crash after a takeover has replaced a vote",
   runs({ Class, pay }) {
-    const run = new LogCluster(Class, 3);
+    const run = new LogRehearsal(Class, 3);
     run.takeOver(andheri, [andheri, bandra]);
     run.commit(andheri, pay(60), [bandra]);
     run.takeOver(kurla, [kurla, andheri, bandra]);
@@ -171,7 +171,7 @@ export const replacedVote: Scenario = {
 export const repeatedProposal: Scenario = {
   name: "a new leader whose timer fires while it still holds a vote that has lost",
   runs({ Class, pay }) {
-    const run = new LogCluster(Class, 3);
+    const run = new LogRehearsal(Class, 3);
     run.takeOver(bandra, [bandra, andheri]);
     run.commit(bandra, pay(60), [bandra]);
     run.takeOver(kurla, [kurla, andheri, bandra]);
@@ -185,7 +185,7 @@ export const repeatedProposal: Scenario = {
 export const sameRound: Scenario = {
   name: "two leaders in one round",
   runs({ Class, pay }) {
-    const run = new LogCluster(Class, 3);
+    const run = new LogRehearsal(Class, 3);
     run.elect(bandra, [bandra, andheri]);
     run.commit(bandra, pay(60), [bandra]);
     run.elect(kurla, [kurla, andheri]);
@@ -198,7 +198,7 @@ export const sameRound: Scenario = {
 export const retryElsewhere: Scenario = {
   name: "a retry at the next leader",
   runs({ Class, pay }) {
-    const run = new LogCluster(Class, 3);
+    const run = new LogRehearsal(Class, 3);
     for (const leader of [bandra, kurla]) {
       run.takeOver(leader, [bandra, kurla, andheri]);
       run.request(leader, command(pay(60)));

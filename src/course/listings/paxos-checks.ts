@@ -28,7 +28,7 @@ import {
   type Rules,
 } from "./paxos-proof.ts";
 import { paxosProtocol } from "./paxos-protocol.ts";
-import { Cluster, Habits, propose } from "./paxos-runs.ts";
+import { PaxosRehearsal, Habits, propose } from "./paxos-runs.ts";
 import { stuckRun, type Attempt } from "./progress.ts";
 import { withOutsiders, type Envelope, type Message } from "./rehearsal.ts";
 import { sizes, wardNames, type Checks, type Request, type ScriptedRun } from "./subject.ts";
@@ -97,7 +97,7 @@ export const withInvariant = (habits: Habits, rules: Rules, model: Model<V>): Mo
  * Starts a model after a run, of which only the votes remain.
  * @param witness the node that is sent those votes, from which the properties and the sheet learn of them.
  */
-export function after(run: Cluster, witness: NodeId, model: Model<V>): Model<V> {
+export function after(run: PaxosRehearsal, witness: NodeId, model: Model<V>): Model<V> {
   const votes = (effects: readonly Effect<V>[]): readonly Effect<V>[] =>
     effects
       .flatMap((effect) =>
@@ -113,8 +113,8 @@ export function after(run: Cluster, witness: NodeId, model: Model<V>): Model<V> 
 }
 
 /** Some bugs need unusual data: rounds that sort differently as strings, and a value that is falsy. */
-export function oddVotes({ hasMayor }: Habits, Class: ProcessClass, next: NodeId): Cluster {
-  const [run, proposer] = [new Cluster(Class, 3, hasMayor), hasMayor ? 3 : 1];
+export function oddVotes({ hasMayor }: Habits, Class: ProcessClass, next: NodeId): PaxosRehearsal {
+  const [run, proposer] = [new PaxosRehearsal(Class, 3, hasMayor), hasMayor ? 3 : 1];
   for (const [round, value, voters] of [
     [9, "pumps", [0]],
     [10, "", [1, 2]],
@@ -128,7 +128,7 @@ export function oddVotes({ hasMayor }: Habits, Class: ProcessClass, next: NodeId
 }
 
 /** Decides the drains with the first acceptors, and then asks the last ones for promises. */
-export function splitRun(run: Cluster, first: NodeId, second: NodeId): string {
+export function splitRun(run: PaxosRehearsal, first: NodeId, second: NodeId): string {
   const [upwards, downwards] = [nodes(run.n), nodes(run.n).toReversed()];
   run.prepare(first, "drains", upwards);
   const votes = run.accept(first, upwards);
@@ -142,7 +142,7 @@ export const quorumsIntersect =
 
 function splitQuorums(habits: Habits): ScriptedRun | string {
   for (const n of sizes) {
-    const run = new Cluster(habits.Class, n);
+    const run = new PaxosRehearsal(habits.Class, n);
     const name = splitRun(run, Math.min(1, Math.max(0, n - 2)), n - 1);
     const model = (Class: ProcessClass): Model<V> => ({
       ...modelOf(habits, Class, n, [asks(0, "drains"), asks(n - 1, "pumps")]),
@@ -159,7 +159,7 @@ function splitQuorums(habits: Habits): ScriptedRun | string {
  */
 export function lateReports(
   habits: Habits,
-  modelOf: (Class: ProcessClass, run: Cluster) => Model<V>,
+  modelOf: (Class: ProcessClass, run: PaxosRehearsal) => Model<V>,
 ): ScriptedRun | string {
   const [name, proposer] = [
     "five acceptors, two of which report earlier votes for another value",
@@ -169,7 +169,7 @@ export function lateReports(
     for (const losers of [[order.slice(0, 2)], [[order[0]!], [order[1]!]]])
       for (const heard of subsetsOfSize(order, 3)) {
         if (!heard.includes(order[2]!)) continue;
-        const [run, winners] = [new Cluster(habits.Class, 5, habits.hasMayor), order.slice(2)];
+        const [run, winners] = [new PaxosRehearsal(habits.Class, 5, habits.hasMayor), order.slice(2)];
         for (const [at, voters] of losers.entries()) {
           if (habits.hasMayor && at === 0) for (const node of voters) run.voteFast(node, "pumps");
           else run.prepare(proposer, "pumps", order.toReversed());
@@ -212,7 +212,7 @@ export function loneAcceptor(
   ] as const;
   const requests = (habits.hasMayor ? [3] : [0, 1]).flatMap((proposer) =>
     ballots.flatMap(([round, value], at) => {
-      const run = new Cluster(habits.Class, 3, habits.hasMayor);
+      const run = new PaxosRehearsal(habits.Class, 3, habits.hasMayor);
       run.skipTo(proposer, round, value);
       const since = run.sent.length;
       run.prepare(proposer, proposer === 1 && at > 0 ? "pumps" : value, [0, 1, 2]);
@@ -264,7 +264,7 @@ function restartedProposer(habits: Habits, rules: Rules): ScriptedRun | string {
     properties: asProperties([oneValueInABallot(rules)]),
   });
   for (let ballots = 1; ballots <= 5; ballots++) {
-    const run = new Cluster(habits.Class, 3);
+    const run = new PaxosRehearsal(habits.Class, 3);
     for (let ballot = 0; ballot < ballots; ballot++) run.prepare(0, "drains", [1, 2]);
     run.restart(0);
     for (let ballot = 0; ballot < ballots; ballot++) run.prepare(0, "pumps", [1, 2]);

@@ -29,7 +29,7 @@ type V = ProtocolTypes;
 export const propose = (value: string) => ({ kind: "propose", value });
 
 /** A cluster of `n` acceptors. In Fast Paxos the next node is the Mayor, who alone proposes, and the one after him is a client. */
-export class Cluster extends Rehearsal {
+export class PaxosRehearsal extends Rehearsal {
   readonly n: number;
 
   constructor(Class: ProcessClass, n: number, hasMayor = false) {
@@ -122,8 +122,8 @@ export class Habits {
 
   constructor(Class: ProcessClass, hasMayor: boolean) {
     [this.Class, this.hasMayor] = [Class, hasMayor];
-    this.isAbove = orderOfBallots(() => new Cluster(Class, 3, hasMayor));
-    const [run, proposer] = [new Cluster(Class, 3, hasMayor), this.proposerIn(3)];
+    this.isAbove = orderOfBallots(() => new PaxosRehearsal(Class, 3, hasMayor));
+    const [run, proposer] = [new PaxosRehearsal(Class, 3, hasMayor), this.proposerIn(3)];
     const ballot = (): void => {
       run.request(proposer, propose("drains"));
       run.deliver(() => true);
@@ -140,7 +140,7 @@ export class Habits {
       ...changedKinds(run, shapes).map((kind) => describeKind(kind, shapes)),
       ...(isOwnVoteSilent ? ["the messages that a node sends to itself"] : []),
     ];
-    const fast = hasMayor ? new Cluster(Class, 3, true) : undefined;
+    const fast = hasMayor ? new PaxosRehearsal(Class, 3, true) : undefined;
     fast?.voteFast(0, "drains");
     this.#fastRound = (fast?.sentOf("accepted")[0]?.message["ballot"] as Ballot | undefined)?.round;
   }
@@ -154,7 +154,7 @@ export class Habits {
   isChosenBy(n: number, voters: NodeSet, ballot?: Ballot): boolean {
     const isFast = ballot !== undefined && ballot.round === this.#fastRound;
     return this.#remembered(`${n} ${isFast} ${voters.join()}`, () => {
-      const [run, proposer] = [new Cluster(this.Class, n, this.hasMayor), this.proposerIn(n)];
+      const [run, proposer] = [new PaxosRehearsal(this.Class, n, this.hasMayor), this.proposerIn(n)];
       if (isFast) for (const node of voters) run.voteFast(node, "drains");
       else run.prepare(proposer, "drains", [...voters, ...nodes(n).filter((node) => !voters.includes(node))]);
       run.accept(proposer, voters);
@@ -169,7 +169,7 @@ export class Habits {
 
   /** The number of promises after which the program proposes. */
   promisesFor(n: number): number {
-    return new Cluster(this.Class, n, this.hasMayor).prepare(this.proposerIn(n), "drains", nodes(n));
+    return new PaxosRehearsal(this.Class, n, this.hasMayor).prepare(this.proposerIn(n), "drains", nodes(n));
   }
 
   /** The smallest sets of three acceptors that can finish a first ballot on their own, or else all three. */
@@ -177,7 +177,10 @@ export class Habits {
     const works = [1, 2]
       .flatMap((size) => [...subsetsOfSize(nodes(3), size)])
       .filter((live) => {
-        const [run, proposer] = [new Cluster(this.Class, 3, this.hasMayor), this.hasMayor ? 3 : live.at(-1)!];
+        const [run, proposer] = [
+          new PaxosRehearsal(this.Class, 3, this.hasMayor),
+          this.hasMayor ? 3 : live.at(-1)!,
+        ];
         run.request(proposer, propose("drains"));
         run.deliver(({ to }) => to === proposer || live.includes(to));
         return run.decisions.length > 0;

@@ -7,7 +7,7 @@ export interface InFlight<Message> {
 }
 
 /** Nodes that are stepped by hand. It has neither the simulator's timers nor its trace, so thousands of runs are cheap. */
-export class Cluster<V extends ProtocolTypes> {
+export class ManualCluster<V extends ProtocolTypes> {
   readonly #protocol: Protocol<V>;
   readonly #clock: Time;
   states: V["state"][];
@@ -22,8 +22,8 @@ export class Cluster<V extends ProtocolTypes> {
     this.disks = this.states.map(() => null);
   }
 
-  copy(): Cluster<V> {
-    const copy = new Cluster(this.#protocol, this.states.length, this.#clock);
+  copy(): ManualCluster<V> {
+    const copy = new ManualCluster(this.#protocol, this.states.length, this.#clock);
     copy.disks = [...this.disks];
     copy.states = [...this.states];
     copy.inFlight = [...this.inFlight];

@@ -13,7 +13,7 @@ import {
 import { paxosCommit } from "../../protocols/paxos-commit/index.ts";
 import { agreementOn } from "../../protocols/properties/index.ts";
 import { twoPhaseCommit, type TwoPhaseCommit } from "../../protocols/two-phase-commit/index.ts";
-import { calmNetwork, simulate, type Network, type Run, type Scheduled } from "../../engine/sim/index.ts";
+import { reliableNetwork, simulate, type Network, type Run, type Scheduled } from "../../engine/sim/index.ts";
 import { WireMeter } from "../../engine/wire/index.ts";
 import { commonTiming } from "./comparison/compared-protocols.ts";
 import { opening } from "./comparison/schedule.ts";
@@ -89,7 +89,7 @@ export function commitTrial({ protocol, f, seed }: CommitTrialOptions): CommitRe
     protocol: protocolFor(protocol, f),
     nodes: 2 * f + 1,
     seed,
-    network: calmNetwork,
+    network: reliableNetwork,
     schedule: [begin, ...[coordinator, ...others].map((node) => crash(node, at))],
     properties: [agreementOn(({ outcome }) => outcome)],
     trace: "off",

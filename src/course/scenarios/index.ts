@@ -41,7 +41,7 @@ export {
   type JoinedStormSummary,
   bmcJoinedStorm,
   hasty,
-  type StormyNights,
+  type FaultRunResults,
   stormyNights,
 } from "./capstone/fault-run.ts";
 export { recordedCluster } from "./capstone/recorded-cluster.ts";
@@ -185,7 +185,7 @@ export {
 } from "./monitoring/flapping.ts";
 export { type LeaderCrashOptions, type LeaderCrashSummary, leaderCrash } from "./monitoring/leader-crash.ts";
 export {
-  type BadNight,
+  type FailedFaultRun,
   firstBadNight,
   bmcLedgerStorm,
   forgetsSessions,
@@ -228,14 +228,14 @@ export {
 } from "./multi-paxos/ward-log.ts";
 export { type CommitteeOptions, committeeRun, type Choice, chosenIn, propose } from "./paxos/committee.ts";
 export {
-  type EveningCast,
-  type Evening,
+  type Cast,
+  type ScriptedRun,
   cloudburst,
   lateCall,
   onlyWitness,
   twoReports,
   unaskedVoter,
-  type UnnamedEvening,
+  type UnnamedRun,
   unnamedEvening,
 } from "./paxos/scripted-runs.ts";
 export {
@@ -359,4 +359,4 @@ export {
   pumps,
   committee,
 } from "./wards.ts";
-export { Cluster } from "./cluster.ts";
+export { ManualCluster } from "./cluster.ts";

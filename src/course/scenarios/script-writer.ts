@@ -7,7 +7,7 @@ import {
   type Time,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
-import { Cluster, type InFlight } from "./cluster.ts";
+import { ManualCluster, type InFlight } from "./cluster.ts";
 
 /** The virtual time between two actions of a script. */
 export const pace: Duration = milliseconds(10);
@@ -24,11 +24,11 @@ export const pace: Duration = milliseconds(10);
  */
 export class ScriptWriter<V extends ProtocolTypes> {
   readonly script: ScriptAction<V>[] = [];
-  readonly #cluster: Cluster<V>;
+  readonly #cluster: ManualCluster<V>;
 
   /** @param clock - The time on every node's clock, which does not advance. */
   constructor(protocol: Protocol<V>, count: number, clock: Time = 0) {
-    this.#cluster = new Cluster(protocol, count, clock);
+    this.#cluster = new ManualCluster(protocol, count, clock);
     for (let node = 0; node < count; node++) this.#cluster.restart(node);
   }
 

@@ -20,7 +20,7 @@ export interface GroupMessage<S, C, R> {
 }
 
 /** The types of a Paxos group that is embedded in a larger node and shares its timers and disk. */
-interface GroupVocabulary<S, C, R> extends ProtocolTypes {
+interface GroupTypes<S, C, R> extends ProtocolTypes {
   readonly message: GroupMessage<S, C, R>;
   readonly persisted: PersistentState<S, C, R>;
   readonly timer: MultiPaxos<S, C, R>["timer"];
@@ -29,7 +29,7 @@ interface GroupVocabulary<S, C, R> extends ProtocolTypes {
 
 interface GroupStep<S, C, R> {
   readonly state: NodeState<S, C, R>;
-  readonly effects: readonly Effect<GroupVocabulary<S, C, R>>[];
+  readonly effects: readonly Effect<GroupTypes<S, C, R>>[];
   /** The results of commands that this member was asked to execute. */
   readonly answers: readonly Answered<R>[];
 }
@@ -46,7 +46,7 @@ export function stepOfGroup<S, C, R>(
   context: Context,
 ): GroupStep<S, C, R> {
   const result = protocol.step(state, input, context);
-  const effects: Effect<GroupVocabulary<S, C, R>>[] = [];
+  const effects: Effect<GroupTypes<S, C, R>>[] = [];
   const answers: Answered<R>[] = [];
   for (const effect of result.effects) {
     if (effect.kind === "send") {

@@ -57,8 +57,8 @@ class ScheduleDrawer {
     if (random.chance(rates.period)) this.#rounds.push(this.#roughPeriod());
     else this.#election();
     this.#disturb();
-    const least = Math.min(rates.callsPerTerm, random.chance(0.8) ? 1 : 0);
-    for (let calls = random.integer(least, rates.callsPerTerm); calls > 0; calls--) {
+    const min = Math.min(rates.callsPerTerm, random.chance(0.8) ? 1 : 0);
+    for (let calls = random.integer(min, rates.callsPerTerm); calls > 0; calls--) {
       const node = this.#mostlyLeader();
       this.#add(this.#call(), node, this.#group(node), this.#hops());
       this.#disturb();

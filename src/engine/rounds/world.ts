@@ -13,7 +13,7 @@ import {
 } from "../../protocols/core/index.ts";
 import type { Host } from "../sim/host.ts";
 import {
-  Cluster,
+  SimulatedCluster,
   type Decided,
   type Environment,
   type Incoming,
@@ -74,7 +74,7 @@ const pace = milliseconds(1);
 const maxJump = seconds(60);
 
 /**
- * The state of one run. Nodes take their steps in the simulator's {@link Cluster}, and this class is its environment: it keeps
+ * The state of one run. Nodes take their steps in the simulator's {@link SimulatedCluster}, and this class is its environment: it keeps
  * every message in flight and every timer running until a round picks it.
  *
  * Outside of periods, a node's clock advances only when one of its own timers fires, as if all other nodes were paused.
@@ -83,7 +83,7 @@ export class World implements Environment<ProtocolTypes> {
   readonly protocolName: string;
   readonly servers: number;
   readonly clients: readonly NodeId[];
-  readonly cluster: Cluster<ProtocolTypes>;
+  readonly cluster: SimulatedCluster<ProtocolTypes>;
   readonly history: CallHistory;
   clocks: Time[];
   /** The server for each client's next attempt, by node id. */
@@ -130,7 +130,7 @@ export class World implements Environment<ProtocolTypes> {
     this.history = new CallHistory(system.specification);
     const protocol = system.protocol((client) => this.targets[client]!, options.isTrusted);
     this.protocolName = protocol.name;
-    this.cluster = new Cluster({
+    this.cluster = new SimulatedCluster({
       protocol,
       names,
       clockRates: names.map(() => 0),

@@ -89,7 +89,7 @@ export interface Snapshot<V extends ProtocolTypes> {
 }
 
 /** The nodes of a run, their steps, and the trace. The environment decides what happens to them and when. */
-export class Cluster<V extends ProtocolTypes> {
+export class SimulatedCluster<V extends ProtocolTypes> {
   readonly hosts: readonly Host<V>[];
   readonly events: TraceEvent<V>[] = [];
   readonly decisions: Decided<V>[] = [];

@@ -28,7 +28,13 @@ export interface FaultProfile {
 }
 
 /** A few faults of every kind within two seconds; every disk survives. */
-export const everyFault: FaultProfile = { until: seconds(2), crashes: 3, pauses: 2, partitions: 2, cuts: 2 };
+export const defaultFaults: FaultProfile = {
+  until: seconds(2),
+  crashes: 3,
+  pauses: 2,
+  partitions: 2,
+  cuts: 2,
+};
 
 /**
  * Generates a random schedule of faults together with their repairs. Every node is up and every partition has healed

@@ -7,11 +7,11 @@ export {
   type MessageFault,
   at,
 } from "../../protocols/core/index.ts";
-export { type Referee, type StepTaken, Cluster, type Environment } from "./cluster.ts";
+export { type Referee, type StepTaken, SimulatedCluster, type Environment } from "./cluster.ts";
 export type { Handled, Sent, Incoming } from "./event-queue.ts";
-export { type FaultProfile, everyFault, randomFaults } from "./faults.ts";
+export { type FaultProfile, defaultFaults, randomFaults } from "./faults.ts";
 export {
-  calmNetwork,
+  reliableNetwork,
   drawLatency,
   unreliableNetwork,
   type Latency,
@@ -22,7 +22,7 @@ export {
 export { type Play, ScriptError, play } from "./play.ts";
 export {
   originOf,
-  problemIn,
+  describeViolation,
   PropertyViolation,
   assertNoViolation,
   type Ending,
@@ -54,7 +54,7 @@ export {
   shrinkStorm,
   withEachChunkRemoved,
 } from "./swarm.ts";
-export { type Detail, type Sentence, tell, deedsOf, endOfStep, isEffect } from "./tell.ts";
+export { type Detail, type Sentence, describeTrace, deedsOf, endOfStep, isEffect } from "./tell.ts";
 export {
   type Trace,
   type TraceEvent,

@@ -54,7 +54,7 @@ export interface NetworkPeriod {
  * A local network with a latency of 1 to 5 ms, which may reorder messages but never loses or duplicates them. It is
  * the default.
  */
-export const calmNetwork: Network = {
+export const reliableNetwork: Network = {
   latency: { kind: "uniform", min: milliseconds(1), max: milliseconds(5) },
   loss: 0,
   duplication: 0,

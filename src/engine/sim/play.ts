@@ -17,7 +17,7 @@ import type { Host } from "./host.ts";
 import type { Sent } from "./event-queue.ts";
 import { report, withOrigin, type Run } from "./run.ts";
 import { namesOf } from "./setup.ts";
-import { Cluster, type Environment, type StepTaken } from "./cluster.ts";
+import { SimulatedCluster, type Environment, type StepTaken } from "./cluster.ts";
 
 /** The input of {@link play}: a protocol, and the exact sequence of actions to execute. */
 export interface Play<V extends ProtocolTypes> {
@@ -70,7 +70,7 @@ export function play<V extends ProtocolTypes>(play: Play<V>): Run<V> {
 class ScriptPlayer<V extends ProtocolTypes> implements Environment<V> {
   readonly #play: Play<V>;
   readonly #names: readonly string[];
-  readonly #cluster: Cluster<V>;
+  readonly #cluster: SimulatedCluster<V>;
   readonly #inFlight: Sent<V>[] = [];
   /** The number of effects that the current step may still perform before its node crashes. */
   #effectsLeft = Infinity;
@@ -78,7 +78,7 @@ class ScriptPlayer<V extends ProtocolTypes> implements Environment<V> {
   constructor(play: Play<V>) {
     this.#play = play;
     this.#names = namesOf(play.nodes);
-    this.#cluster = new Cluster({
+    this.#cluster = new SimulatedCluster({
       protocol: play.protocol,
       names: this.#names,
       // The model checker keeps protocol time at 0, so its counterexamples must be played at time 0.

@@ -8,7 +8,7 @@ import {
   type Time,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
-import type { Snapshot, Cluster, StepTaken } from "./cluster.ts";
+import type { Snapshot, SimulatedCluster, StepTaken } from "./cluster.ts";
 import type { Setup } from "./setup.ts";
 
 /**
@@ -43,7 +43,7 @@ export interface Heading<V extends ProtocolTypes> extends Omit<Trace<V>, "events
 
 /** The run so far, or up to a snapshot. */
 export function report<V extends ProtocolTypes>(
-  cluster: Cluster<V>,
+  cluster: SimulatedCluster<V>,
   { ended, explanation, ...heading }: Heading<V>,
   { events, now, steps, eventCount, ...nodes }: Snapshot<V> = cluster.snapshot(),
 ): Run<V> {
@@ -119,7 +119,7 @@ export function assertNoViolation<V extends ProtocolTypes>(run: Run<V>): Run<V> 
  * replaced by names, and so is a client id that equals the id of the node at which the violation occurred, unless
  * requests carry client ids of their own.
  */
-export function problemIn<V extends ProtocolTypes>({ violation, trace }: Run<V>): string | null {
+export function describeViolation<V extends ProtocolTypes>({ violation, trace }: Run<V>): string | null {
   const { names, events } = trace;
   const last = events.at(-1);
   const broken = last !== undefined && "node" in last ? last.node : null;

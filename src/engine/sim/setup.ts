@@ -22,7 +22,7 @@ export interface Setup<V extends ProtocolTypes> {
   /** The number of nodes, or their names. */
   readonly nodes: number | readonly string[];
   readonly seed: number;
-  /** By default {@link calmNetwork}. */
+  /** By default {@link reliableNetwork}. */
   readonly network?: Network;
   /**
    * Requests and faults: an array in any order, or an iterable in order of time, such as a generator of a million

@@ -15,7 +15,7 @@ import {
   type NetworkFault,
   type NodeFault,
 } from "../../protocols/core/index.ts";
-import { Cluster, type Environment, type Referee } from "./cluster.ts";
+import { SimulatedCluster, type Environment, type Referee } from "./cluster.ts";
 import {
   allOf,
   type Arrival,
@@ -26,7 +26,7 @@ import {
   type WorkDone,
 } from "./event-queue.ts";
 import type { Host } from "./host.ts";
-import { calmNetwork } from "./network.ts";
+import { reliableNetwork } from "./network.ts";
 import { ProgressGuard, defaultStepLimit, type Progress } from "./progress/guard.ts";
 import { computeReachability } from "./progress/reachability.ts";
 import { RequestQueues } from "./request-queues.ts";
@@ -57,7 +57,7 @@ export type Driver = (
 export class Simulation<V extends ProtocolTypes> implements Environment<V> {
   readonly #setup: Setup<V>;
   readonly #names: readonly string[];
-  readonly #cluster: Cluster<V>;
+  readonly #cluster: SimulatedCluster<V>;
   readonly #eventQueue: Queue<Pending<V>>;
   readonly #partitions = new Partitions();
   readonly #waitingRequests = new RequestQueues<V>();
@@ -78,7 +78,7 @@ export class Simulation<V extends ProtocolTypes> implements Environment<V> {
     this.#setup = setup;
     this.#eventQueue = queue;
     this.#names = namesOf(setup.nodes);
-    const { network = calmNetwork } = setup;
+    const { network = reliableNetwork } = setup;
     this.#transport = new Transport(network, this.#partitions, this.#names.length, random.fork());
     this.#timerRandom = random.fork();
     this.#crashRules = new CountedRules(
@@ -90,7 +90,7 @@ export class Simulation<V extends ProtocolTypes> implements Environment<V> {
       (fault, from, { to, message }) =>
         fault.from === from && fault.to === to && sameData(normalised(fault.message), message),
     );
-    this.#cluster = new Cluster({
+    this.#cluster = new SimulatedCluster({
       protocol: setup.protocol,
       names: this.#names,
       clockRates: setup.clockRates ?? [],

@@ -16,7 +16,7 @@ import {
   type Scheduled,
 } from "../../protocols/core/index.ts";
 import type { Referee } from "./cluster.ts";
-import { everyFault, randomFaults, type FaultProfile } from "./faults.ts";
+import { defaultFaults, randomFaults, type FaultProfile } from "./faults.ts";
 import { unreliableNetwork, type Network } from "./network.ts";
 import { withOrigin, type Repetition, type Run } from "./run.ts";
 import { namesOf } from "./setup.ts";
@@ -118,7 +118,7 @@ export interface StormProfile<V extends ProtocolTypes> {
   readonly late?: (node: NodeId) => V["request"];
   /** By default {@link unreliableNetwork}. */
   readonly network?: Network;
-  /** By default {@link everyFault}. */
+  /** By default, three crashes, two pauses, two partitions and two cut links within two seconds. Every disk survives. */
   readonly faults?: Omit<FaultProfile, "until">;
   /** The maximum number of crashes in the middle of a step; 3 by default. */
   readonly strikes?: number;
@@ -139,7 +139,7 @@ export interface StormProfile<V extends ProtocolTypes> {
  * A short fault period packs all faults into one round of messages (about 40 ms on the unreliable network), and a long
  * one spreads them out.
  */
-const lengths: readonly Time[] = [milliseconds(100), milliseconds(400), everyFault.until];
+const lengths: readonly Time[] = [milliseconds(100), milliseconds(400), defaultFaults.until];
 
 /**
  * Generates the requests and faults of a randomised run from a seed. After the faults, every node is restarted and
@@ -152,7 +152,7 @@ export function drawStorm<V extends ProtocolTypes>(profile: StormProfile<V>, see
     strikes = 3,
     strikesAmong = 8,
     clockDrift = 0.2,
-    faults = everyFault,
+    faults = defaultFaults,
     network = unreliableNetwork,
     wakeUps = [1, 10, 100, 1_000].map(seconds),
   } = profile;

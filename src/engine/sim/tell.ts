@@ -34,7 +34,7 @@ export interface Sentence {
  * @example
  * for (const { text } of describeTrace(run.trace)) console.log(text);
  */
-export function tell<V extends ProtocolTypes>(
+export function describeTrace<V extends ProtocolTypes>(
   trace: Trace<V>,
   phrases?: Partial<Phrasebook<V>>,
   detail: Detail = "full",
@@ -162,11 +162,11 @@ class Narrator<V extends ProtocolTypes> {
         this.#crashed.add(event.node);
         return `${this.#name(event.node)} crashes.`;
       case "drop": {
-        const letter = this.#phrases.letter(event.message, this.#name);
+        const message = this.#phrases.letter(event.message, this.#name);
         const route = `from ${this.#name(event.node)} to ${this.#name(event.to)}`;
-        const subject = endsInClause(letter)
-          ? `A message ${route}, ${letter},`
-          : `${capitalise(letter)} ${route}`;
+        const subject = endsInClause(message)
+          ? `A message ${route}, ${message},`
+          : `${capitalise(message)} ${route}`;
         return `${subject} is lost${dropCauses[event.why]}.`;
       }
       case "pause":
@@ -211,14 +211,15 @@ class Narrator<V extends ProtocolTypes> {
 }
 
 /** Names the sender of a message once, and where it cannot be misread as part of the message. */
-function withSender(letter: string, sender: string, name: string): string {
+function withSender(message: string, sender: string, name: string): string {
   const author = `${name}’s `;
-  if (letter.startsWith(author)) return sender === name ? letter : `its own ${letter.slice(author.length)}`;
-  return endsInClause(letter) ? `from ${sender} ${letter}` : `${letter} from ${sender}`;
+  if (message.startsWith(author))
+    return sender === name ? message : `its own ${message.slice(author.length)}`;
+  return endsInClause(message) ? `from ${sender} ${message}` : `${message} from ${sender}`;
 }
 
 /** Whether "from Bandra" would attach to the wrong words, as after "the announcement that “drains” is chosen". */
-const endsInClause = (letter: string): boolean => /^the [^(“]*(?: that | from |[,:] ).*[^,]$/.test(letter);
+const endsInClause = (message: string): boolean => /^the [^(“]*(?: that | from |[,:] ).*[^,]$/.test(message);
 
 function withoutDetails<V extends ProtocolTypes>(
   effects: readonly EffectEvent<V>[],

@@ -1,7 +1,7 @@
 import type { Duration, Effect, NodeId, Time, ProtocolTypes } from "../../protocols/core/index.ts";
 import { inputOf, type Handled, type PendingInput, type WorkDone } from "./event-queue.ts";
 import type { Host, Job } from "./host.ts";
-import type { Cluster } from "./cluster.ts";
+import type { SimulatedCluster } from "./cluster.ts";
 
 /**
  * Computes how long a step keeps its node busy, in real time rather than on the node's clock. A node handles one
@@ -57,13 +57,13 @@ function validateWork(work: Duration, node: NodeId): void {
  * Without a work model steps take no time, so inputs wait only while a node is paused.
  */
 export class InputProcessor<V extends ProtocolTypes> {
-  readonly #cluster: Cluster<V>;
+  readonly #cluster: SimulatedCluster<V>;
   readonly #work: WorkModel<V> | undefined;
   readonly #scheduleCompletion: (host: Host<V>, at: Time) => WorkDone;
 
   /** @param scheduleCompletion - arranges a call of `finish` at that time. */
   constructor(
-    cluster: Cluster<V>,
+    cluster: SimulatedCluster<V>,
     work: WorkModel<V> | undefined,
     scheduleCompletion: (host: Host<V>, at: Time) => WorkDone,
   ) {

@@ -9,12 +9,8 @@ export function firstProblem(...problems: readonly (string | null)[]): string | 
 export const integerAtLeast = (min: number, named: Named) =>
   firstInvalid(named, `an integer of at least ${min}`, (x) => Number.isInteger(x) && x >= min);
 
-export const integerBetween = (min: number, most: number, named: Named) =>
-  firstInvalid(
-    named,
-    `an integer from ${min} to ${most}`,
-    (x) => Number.isInteger(x) && x >= min && x <= most,
-  );
+export const integerBetween = (min: number, max: number, named: Named) =>
+  firstInvalid(named, `an integer from ${min} to ${max}`, (x) => Number.isInteger(x) && x >= min && x <= max);
 
 /** @param unit - Follows the bound in the message, such as "ms". */
 export const greaterThan = (bound: number, unit: string, named: Named) =>
@@ -32,7 +28,7 @@ function firstInvalid(named: Named, requirement: string, isValid: (x: number) =>
 }
 
 /** The maximum number of cached results. */
-const most = 10_000;
+const max = 10_000;
 
 /**
  * Caches the results of a function, for experiments in which several points measure the same run at different
@@ -45,7 +41,7 @@ export function memoise<A extends readonly (string | number)[], T>(
   return (...args) => {
     const key = JSON.stringify(args);
     if (cache.has(key)) return cache.get(key) as T;
-    if (cache.size >= most) cache.clear();
+    if (cache.size >= max) cache.clear();
     const result = compute(...args);
     cache.set(key, result);
     return result;

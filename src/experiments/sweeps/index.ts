@@ -57,4 +57,4 @@ export {
   measureRun,
 } from "./plan.ts";
 export type { Estimate, MeasureSummary, PointSummary } from "../statistics/summary.ts";
-export { meanOf, type Code, type Sweep, sweepHere, sweepStepwise, sweepOf } from "./sweep.ts";
+export { meanOf, type Code, type Sweep, runSweep, sweepStepwise, sweepOf } from "./sweep.ts";

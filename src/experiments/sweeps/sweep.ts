@@ -90,7 +90,7 @@ export interface SweepProgress {
  * ones in parallel. A run that fails is recorded with its error.
  * @throws SweepError if the options do not fit the experiment.
  */
-export function sweepHere<P extends Point, M extends Measures>(
+export function runSweep<P extends Point, M extends Measures>(
   experiment: Experiment<P, M>,
   options: SweepOptions<P> = {},
 ): Sweep<P, M> {
@@ -101,7 +101,7 @@ export function sweepHere<P extends Point, M extends Measures>(
   }
 }
 
-/** As `sweepHere`, but yields after every run, so that the caller can show progress or stop. */
+/** As `runSweep`, but yields after every run, so that the caller can show progress or stop. */
 export function* sweepStepwise<P extends Point, M extends Measures>(
   experiment: Experiment<P, M>,
   options: SweepOptions<P> = {},

@@ -27,7 +27,7 @@ export interface Playback {
   /** The distinct node states. */
   readonly cards: readonly PlayerCard[];
   /** The distinct messages. */
-  readonly letters: readonly Letter[];
+  readonly letters: readonly ShownMessage[];
   /** The values that nodes agree on, in the order of their colours. */
   readonly values: readonly string[];
   /** For each lane, the index of its initial card. */
@@ -238,7 +238,7 @@ export interface Sent {
 }
 
 /** A message, as displayed on its arrow. */
-export interface Letter {
+export interface ShownMessage {
   readonly text: string;
   /** The index in `values` of the value that it carries. */
   readonly value?: number;

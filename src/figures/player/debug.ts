@@ -2,7 +2,7 @@
 import {
   endOfStep,
   isEffect,
-  tell,
+  describeTrace,
   type EffectEvent,
   type StepTaken,
   type Trace,
@@ -19,7 +19,7 @@ import type {
   BrokenRule,
   Debug,
   DetailLine,
-  Letter,
+  ShownMessage,
   Move,
   Playback,
   PlayerCard,
@@ -110,7 +110,7 @@ class DebugBuilder<V extends ProtocolTypes> {
 
   build(): Playback {
     const { title, trace, note, landmark, mark, failingEvent = Infinity } = this.#run;
-    const texts = new Map(tell(trace, this.#phrases()).map(({ from, text }) => [from, text]));
+    const texts = new Map(describeTrace(trace, this.#phrases()).map(({ from, text }) => [from, text]));
     const steps: number[] = [];
     for (let from = 0, to; from < trace.events.length; from = to) {
       to = endOfStep(trace.events, from);
@@ -125,7 +125,7 @@ class DebugBuilder<V extends ProtocolTypes> {
       others: 0,
       you: null,
       cards,
-      letters: [...this.#letters.keys()].map((text): Letter => ({ text })),
+      letters: [...this.#letters.keys()].map((text): ShownMessage => ({ text })),
       values: [],
       beginning: trace.names.map(() => up),
       situations: [...this.#moves.map((move) => ({ moves: [move] })), { moves: [] }],

@@ -1,5 +1,5 @@
 import { formatDuration, sameData, type Phrasebook, type ProtocolTypes } from "../../protocols/core/index.ts";
-import { problemIn, type Decided, type Run } from "../../engine/sim/index.ts";
+import { describeViolation, type Decided, type Run } from "../../engine/sim/index.ts";
 import { defaultLabels, abbreviateList, nameIn, valueIn } from "../words.ts";
 import type { Ending } from "../playback/data.ts";
 import { capitalise, formatList } from "../../text/index.ts";
@@ -11,7 +11,7 @@ import { capitalise, formatList } from "../../text/index.ts";
  */
 export function endingOf<V extends ProtocolTypes>(run: Run<V>, phrases: object, baseline?: Run<V>): Ending {
   const { decisions, trace, explanation } = run;
-  const problem = problemIn(run);
+  const problem = describeViolation(run);
   if (problem !== null) return { verdict: "broken", text: asSentence(problem) };
   const log = endingOfLog(run, baseline?.decisions ?? decisions);
   if (log !== null) return log;

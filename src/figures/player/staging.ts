@@ -96,16 +96,16 @@ function skippedMessages<V extends ProtocolTypes>(
       continue;
     const from = lanes.get(event.kind === "drop" ? event.node : event.from)!;
     const to = lanes.get(event.kind === "drop" ? event.to : event.node)!;
-    const letter = store.letter(event.message);
+    const message = store.letter(event.message);
     const isLostAtOnce =
       index < end &&
-      steps[current]!.move.sends?.some((sent) => sent.isLost && sent.to === to && sent.letter === letter);
+      steps[current]!.move.sends?.some((sent) => sent.isLost && sent.to === to && sent.letter === message);
     if (isLostAtOnce) continue;
     const step =
       from === to
         ? steps.findLastIndex(({ move }, at) => at <= current && move.lane === to)
         : Math.min(current + 1, steps.length - 1);
-    skipped.set(step, [...(skipped.get(step) ?? []), [from, to, letter]]);
+    skipped.set(step, [...(skipped.get(step) ?? []), [from, to, message]]);
   }
   return skipped;
 }

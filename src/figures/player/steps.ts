@@ -5,7 +5,7 @@ import {
   type Time,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
-import { tell, type StepTaken, type Trace, type TraceEvent } from "../../engine/sim/index.ts";
+import { describeTrace, type StepTaken, type Trace, type TraceEvent } from "../../engine/sim/index.ts";
 import { isNarratedStart, type NodeSnapshot } from "../playback/cards.ts";
 import type { Move, Sent } from "../playback/data.ts";
 import { pictureIn } from "../playback/pictures.ts";
@@ -45,7 +45,7 @@ export interface StepOptions<V extends ProtocolTypes> {
   /** Whether each step begins with its time. */
   readonly isDated?: boolean;
   /** The brief narration of the run, if the caller has already computed it. */
-  readonly sentences?: ReturnType<typeof tell>;
+  readonly sentences?: ReturnType<typeof describeTrace>;
 }
 
 /**
@@ -105,7 +105,8 @@ class StepBuilder<V extends ProtocolTypes> {
     const { trace } = this.#run;
     const anomalies = this.#options.marksAnomalies ? new Anomalies(trace, this.#run.steps) : null;
     const { phrases, showsEveryStep, isDated } = this.#options;
-    const sentences = this.#options.sentences ?? tell(trace, phrases, showsEveryStep ? "full" : "brief");
+    const sentences =
+      this.#options.sentences ?? describeTrace(trace, phrases, showsEveryStep ? "full" : "brief");
     let end = 0;
     for (const { at, text, from, to } of sentences) {
       // A stalled run ends with an explanation that covers no event.

@@ -1,7 +1,7 @@
 import type { Glyph, Name, NodeId, Phrasebook, ProtocolTypes } from "../../protocols/core/index.ts";
 import { carriedValue, defaultLabels, kindOf, nameIn, shortened, labelsFromPhrases } from "../words.ts";
 import { cardOf, type NodeSnapshot } from "../playback/cards.ts";
-import type { Letter, PlayerCard } from "../playback/data.ts";
+import type { ShownMessage, PlayerCard } from "../playback/data.ts";
 import { faceOf, nodePictureOf } from "../playback/pictures.ts";
 import { valuesIn } from "../playback/values.ts";
 
@@ -11,7 +11,7 @@ const maxValueLength = 24;
 /** Interns the cards, messages and values of a playback: each is stored once and referred to by its index. */
 export class Store<V extends ProtocolTypes> {
   readonly cards: PlayerCard[] = [];
-  readonly letters: Letter[] = [];
+  readonly letters: ShownMessage[] = [];
   readonly values: string[] = [];
   readonly #indices = new Map<string, number>();
   readonly #phrases: Partial<Phrasebook<V>>;

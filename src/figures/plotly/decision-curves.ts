@@ -22,7 +22,7 @@ function curves(sets: readonly Measured[], options: CurvesOptions): PlotlyFigure
     options.sameColoursAs ?? [],
     sets.map(({ name }) => name),
   );
-  const longest = all.reduce((most, duration) => Math.max(most, duration), 1);
+  const longest = all.reduce((max, duration) => Math.max(max, duration), 1);
   const isLog = options.timeAxis === "log";
   const unit = unitFor(longest);
   const shortest = isLog ? all.reduce((min, duration) => Math.min(min, Math.max(1, duration)), longest) : 0;
@@ -121,10 +121,10 @@ function firstDecision({ events }: Trace): Duration | null {
 /** Summarises a set of runs for the alt text. */
 function describeRuns({ name, durations, undecided }: Measured): string {
   if (durations.length === 0) return `${name}: none of ${undecided} decided.`;
-  const [p50, most, p99] = shares.map((share) => formatDuration(percentile(durations, share)));
+  const [p50, p90, p99] = shares.map((share) => formatDuration(percentile(durations, share)));
   return (
     `${name}: ${durations.length} decided${undecidedNote(undecided)}; half of them within ${p50}, ` +
-    `90 % within ${most}, 99 % within ${p99}, the slowest after ${formatDuration(durations.at(-1) ?? 0)}.`
+    `90 % within ${p90}, 99 % within ${p99}, the slowest after ${formatDuration(durations.at(-1) ?? 0)}.`
   );
 }
 

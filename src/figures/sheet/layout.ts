@@ -154,7 +154,7 @@ function wrapSlots(slots: readonly Slot[], sheet: Sheet, { left, room, isLive, b
   const isLeaders = isProposersView(sheet);
   // A game needs room for the words on its buttons.
   const padding = boxHeight === boxHeights.tapped ? 28 : hasBrackets(sheet, isLive) ? 34 : 18;
-  const least = padding + Math.min(110, Math.max(43, wordsWidthIn(sheet, isLive, 11)));
+  const min = padding + Math.min(110, Math.max(43, wordsWidthIn(sheet, isLive, 11)));
   const sized = slots.map((slot) => {
     const shown = mostInteresting(
       columnsIn(slot, sheet),
@@ -174,7 +174,7 @@ function wrapSlots(slots: readonly Slot[], sheet: Sheet, { left, room, isLive, b
     line.reduce((sum, { count }) => sum + count, 0);
   const lines: (typeof sized)[] = [];
   for (const slot of sized) {
-    if (lines.length > 0 && widestIn([...lines.at(-1)!, slot]) >= least) lines.at(-1)!.push(slot);
+    if (lines.length > 0 && widestIn([...lines.at(-1)!, slot]) >= min) lines.at(-1)!.push(slot);
     else lines.push([slot]);
   }
   const pitch = Math.min(160, ...lines.map(widestIn));

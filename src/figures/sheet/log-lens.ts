@@ -64,9 +64,9 @@ function read(message: unknown): readonly LogAct[] {
     return [{ kind, ...Object.fromEntries(fields.map((field) => [field, message[field]])) } as LogAct];
   // A heartbeat may be a mere sign of life.
   if (kind === "announce") return [];
-  const usual = [...acts].map(([name, [, ...own]]) => `${name} { ${own.join(", ")} }`);
+  const defaults = [...acts].map(([name, [, ...own]]) => `${name} { ${own.join(", ")} }`);
   throw new RangeError(
     `voteSheet: cannot read the message ${formatValue(message, 120)}, because its field "${missing}" is missing or has another type.\n` +
-      `The messages of a log are ${usual.join(", ")}, and a vote in a promise is { slot, ballot, value }.`,
+      `The messages of a log are ${defaults.join(", ")}, and a vote in a promise is { slot, ballot, value }.`,
   );
 }

@@ -1,6 +1,6 @@
 /** Where the steps and messages of a playback go in the player's diagram. */
 import { colourIndex, hueAmong } from "../hues.ts";
-import type { Letter, Move, Playback, Reveal } from "../playback/data.ts";
+import type { ShownMessage, Move, Playback, Reveal } from "../playback/data.ts";
 
 /** The known part of a run, and the reader's position in it. */
 export interface SteppedRun {
@@ -39,13 +39,13 @@ export function layOutSteps(run: SteppedRun, width: number) {
   const { lanes, isFog } = playback;
   const isRevealed = answered >= 0 && !isFog;
   // A run to debug leaves room for the nodes' states below the diagram.
-  const usualHeight =
+  const defaultHeight =
     playback.debug || run.isCompact
       ? Math.max(22, Math.min(44, Math.floor(140 / playback.lanes.length)))
       : (lanes.length > 5 ? 38 : lanes.length > 3 || isFog ? 52 : 72) * (width < phoneWidth ? 0.8 : 1);
   const margins = 56 + (moment ? captionHeight : 0) + (isRevealed ? captionHeight : 0);
   const laneHeight =
-    run.height === undefined ? usualHeight : Math.min(110, (run.height - margins) / (lanes.length - 1));
+    run.height === undefined ? defaultHeight : Math.min(110, (run.height - margins) / (lanes.length - 1));
   const isWindowed = moves.length > maxSteps;
   const places = moves.length + (isAsking ? 2.4 : isFog ? 1.4 : 0.4);
   // The first and last steps need room for their marks, however close the steps are.
@@ -72,7 +72,7 @@ function windowAround(step: number, length: number, room: number): readonly [fir
 }
 
 /** The CSS class that colours a message. */
-export const colourOf = ({ value, isRefusal }: Letter, values: Playback["values"]): string =>
+export const colourOf = ({ value, isRefusal }: ShownMessage, values: Playback["values"]): string =>
   isRefusal ? "refusal" : value === undefined ? "" : `value-${colourIndex(hueAmong(values, values[value]))}`;
 
 /** A message in the drawing. Steps are counted from 0. */
@@ -106,12 +106,12 @@ function matchMessages(moves: readonly Move[], isFog: boolean): readonly Arrow[]
   /** The arrows that each step sent. */
   const sentBy: Arrow[][] = [];
   for (const [step, { lane, hears, loses, sends = [], sentIn }] of moves.entries()) {
-    const find = (from: number, to: number, letter: number, isOpen: boolean): Arrow | undefined =>
+    const find = (from: number, to: number, message: number, isOpen: boolean): Arrow | undefined =>
       (sentIn === undefined ? arrows : sentBy[sentIn]!).find(
         (arrow) =>
           arrow.from === from &&
           arrow.to === to &&
-          arrow.letter === letter &&
+          arrow.letter === message &&
           !arrow.isLost &&
           (arrow.arrives === null) === isOpen,
       );

@@ -1,6 +1,6 @@
 /** What the stage shows at one step of a playback: a row for each node, and whatever waits beside it. */
 import type { Face } from "../../protocols/core/index.ts";
-import type { Letter, Move, NodePicture, Playback, PlayerCard } from "../playback/data.ts";
+import type { ShownMessage, Move, NodePicture, Playback, PlayerCard } from "../playback/data.ts";
 import { reportsIn, type Report } from "./reports.ts";
 
 export interface Frame extends Legend {
@@ -79,7 +79,7 @@ export const pictureOnCard = (card: PlayerCard): NodePicture => card.picture ?? 
 export const isBlank = ({ role, disk, memory }: NodePicture): boolean =>
   role === "" && disk.length + memory.length === 0;
 
-export const faceOnMessage = ({ face, text }: Letter): Face => face ?? { word: text, glyphs: [] };
+export const faceOnMessage = ({ face, text }: ShownMessage): Face => face ?? { word: text, glyphs: [] };
 
 /** @param since the step since which changes are highlighted. */
 export function rowsAt(

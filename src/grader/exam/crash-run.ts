@@ -5,7 +5,7 @@ import {
   type Message,
   type SingleDecree,
 } from "../../protocols/single-decree/index.ts";
-import { Cluster } from "../../course/scenarios/index.ts";
+import { ManualCluster } from "../../course/scenarios/index.ts";
 import { quorums, type Choices } from "./kind.ts";
 import { ballotOf } from "./paxos-run.ts";
 
@@ -102,7 +102,7 @@ export function runCarelessNode(choices: Choices): readonly Step[] {
 
 /** Restarts the course's node from what these steps have written, and tries to make it contradict a message that they have sent. */
 export function canContradictItself(steps: readonly Step[]): boolean {
-  const restarted = new Cluster(protocol, 1);
+  const restarted = new ManualCluster(protocol, 1);
   restarted.disks[self] = diskAfter(steps);
   restarted.restart(self);
   const reactionTo = (input: Parameters<typeof restarted.step>[1]): Message<string> => {

@@ -1,6 +1,6 @@
 import { itemAt, nodes, type NodeId } from "../../protocols/core/index.ts";
 import { commandsIn, multiPaxos, type MultiPaxos, type Value } from "../../protocols/multi-paxos/index.ts";
-import { Cluster } from "../../course/scenarios/index.ts";
+import { ManualCluster } from "../../course/scenarios/index.ts";
 import { idleService } from "./idle-service.ts";
 import { five, quorums } from "./kind.ts";
 
@@ -43,7 +43,7 @@ const labelOf = (value: Value<string>): string => commandsIn(value)[0]?.command 
 
 /** Has the course's Multi-Paxos play the terms, and returns the phase 1 of the last. */
 export function runMultiPaxos(terms: readonly Term[]): Phase1 {
-  const cluster = new Cluster(protocol, five.length);
+  const cluster = new ManualCluster(protocol, five.length);
   let client = 0;
   const phases = terms.map((term) => {
     const phase1 = takeOver(cluster, term);
@@ -62,7 +62,7 @@ export function runMultiPaxos(terms: readonly Term[]): Phase1 {
 }
 
 /** Lets the leader complete phase 1. Its *accepts* stay in flight. */
-function takeOver(cluster: Cluster<Types>, { members, round }: Term): Phase1 {
+function takeOver(cluster: ManualCluster<Types>, { members, round }: Term): Phase1 {
   const leader = members[0]!;
   const roundOf = (): number => {
     const { role } = cluster.states[leader]!;

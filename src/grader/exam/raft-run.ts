@@ -1,6 +1,6 @@
 import { itemsFrom, type NodeId } from "../../protocols/core/index.ts";
 import { raft, type Raft } from "../../protocols/raft/index.ts";
-import { Cluster } from "../../course/scenarios/index.ts";
+import { ManualCluster } from "../../course/scenarios/index.ts";
 import { idleService } from "./idle-service.ts";
 import { count, five } from "./kind.ts";
 
@@ -29,7 +29,7 @@ const protocol = raft({
 const termsOf = (state: Types["state"]): Log => itemsFrom(state.log.entries).map(({ item }) => item.term);
 
 /** Restarts every server, so that none remembers its clients, and returns whether `candidate` then wins a new term. */
-function elect(cluster: Cluster<Types>, candidate: NodeId): boolean {
+function elect(cluster: ManualCluster<Types>, candidate: NodeId): boolean {
   for (const node of five) cluster.restart(node);
   cluster.inFlight = [];
   cluster.step(candidate, { kind: "timer", timer: "election" });
@@ -41,8 +41,8 @@ function elect(cluster: Cluster<Types>, candidate: NodeId): boolean {
 }
 
 /** @throws Error unless the course's Raft can take these steps. */
-export function runRaft(terms: readonly Term[]): Cluster<Types> {
-  const cluster = new Cluster(protocol, five.length);
+export function runRaft(terms: readonly Term[]): ManualCluster<Types> {
+  const cluster = new ManualCluster(protocol, five.length);
   const logOf = (node: NodeId): Log => termsOf(cluster.states[node]!);
   let client = 0;
   for (const { leader, logs } of terms) {
@@ -60,7 +60,11 @@ export function runRaft(terms: readonly Term[]): Cluster<Types> {
 }
 
 /** The states through which a follower passes while a new leader repairs its log. */
-function stagesOf(elected: Cluster<Types>, leader: NodeId, follower: NodeId): readonly Types["state"][] {
+function stagesOf(
+  elected: ManualCluster<Types>,
+  leader: NodeId,
+  follower: NodeId,
+): readonly Types["state"][] {
   const cluster = elected.copy();
   const stages = [cluster.states[follower]!];
   while (cluster.exchange(leader, follower, 1).length > 0)
@@ -87,7 +91,10 @@ function grantsVote(state: Types["state"], self: NodeId, candidateId: NodeId, lo
  * Tries every next leader, every amount of replication by it, and every leader after that. Returns the possible next
  * leaders, and the logs with which the leaders of both elections would win.
  */
-export function futureLeaders(cluster: Cluster<Types>): { next: readonly NodeId[]; logs: readonly Log[] } {
+export function futureLeaders(cluster: ManualCluster<Types>): {
+  next: readonly NodeId[];
+  logs: readonly Log[];
+} {
   const next: NodeId[] = [];
   const leadersLogs: Log[] = [];
   for (const leader of five) {

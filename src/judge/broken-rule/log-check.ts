@@ -1,5 +1,5 @@
 import type { Model } from "../../engine/check/index.ts";
-import { tell } from "../../engine/sim/index.ts";
+import { describeTrace } from "../../engine/sim/index.ts";
 import type { BrokenRule } from "../../figures/index.ts";
 import { readLog, type Sheet } from "../../figures/sheet/index.ts";
 import type { LogSheetLens, QuorumSystem } from "../../protocols/core/index.ts";
@@ -42,7 +42,7 @@ function breachIn(
 ): BrokenRule {
   const readUpTo = (end: number) =>
     readLog({ names: trace.names, events: trace.events.slice(0, end) }, lens, { to: slots - 1 });
-  const rules = tell(trace).map(({ to }) => ruleMarkedOn(readUpTo(to).sheet));
+  const rules = describeTrace(trace).map(({ to }) => ruleMarkedOn(readUpTo(to).sheet));
   const first = rules.findIndex((rule) => rule !== undefined);
   const [rule, step] = first === -1 ? [`property “${property}”`, rules.length] : [rules[first]!, first + 1];
   const { sheet, values } = readUpTo(Infinity);

@@ -1,4 +1,4 @@
-import { tell } from "../../engine/sim/index.ts";
+import { describeTrace } from "../../engine/sim/index.ts";
 import type { Model } from "../../engine/check/index.ts";
 import { nodes } from "../../protocols/core/index.ts";
 import { singleDecreePhrases, type SingleDecree } from "../../protocols/single-decree/index.ts";
@@ -15,7 +15,7 @@ export function paxosCheck(model: Model<SingleDecree<string>>, acceptors: number
   const finding = modelCheck(model, singleDecreePhrases);
   const run = finding?.counterexample;
   if (finding === null || run === undefined) return finding;
-  const steps = tell(run.trace);
+  const steps = describeTrace(run.trace);
   const stepOf = (event: number): number =>
     steps.findIndex(({ from, to }) => from <= event && event < to) + 1;
   const found = firstBrokenRule({ trace: run.trace, acceptors: nodes(acceptors), stepOf });

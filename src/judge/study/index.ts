@@ -5,7 +5,7 @@ export { checkFile, type Checked, type CheckOptions } from "./check-exercise.ts"
 export { noteProgress, ProgressError, readProgress } from "./progress.ts";
 export { afterAttempt } from "./progress-record.ts";
 export { screen, scrolledIn } from "./screen.ts";
-export { advance, emptySession, type Happening, type Key, type Session, type Wish } from "./session.ts";
+export { advance, emptySession, type Happening, type Key, type Session, type Intent } from "./session.ts";
 export { handedOut, isUntouched, layOut, reset, stubText, updateExercise } from "./stubs.ts";
 export { solutionText } from "./reference-solutions.ts";
 export { exercisesHere, solutionFile } from "./folders.ts";

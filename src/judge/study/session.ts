@@ -62,7 +62,7 @@ export type Happening =
   | { readonly kind: "solution"; readonly text: string };
 
 /** An effect that the caller of {@link advance} has to carry out. */
-export type Wish =
+export type Intent =
   | { readonly kind: "begin"; readonly slug: string }
   | { readonly kind: "check" }
   | { readonly kind: "reset" }
@@ -72,7 +72,7 @@ export type Wish =
 
 export interface SessionStep {
   readonly session: Session;
-  readonly wishes: readonly Wish[];
+  readonly intents: readonly Intent[];
 }
 
 export const emptySession: Session = {
@@ -101,32 +101,32 @@ export function advance(session: Session, happening: Happening): SessionStep {
         notice: session.notice,
         ...exercise,
       };
-      return { session: { ...fresh, isChecking: true }, wishes: [{ kind: "check" }] };
+      return { session: { ...fresh, isChecking: true }, intents: [{ kind: "check" }] };
     }
     case "saved":
       return checking(session);
     case "checked": {
       const { checked, typeErrors = "" } = happening;
-      return withoutWishes({ ...session, checked, typeErrors, isChecking: false, scrolled: 0 });
+      return withoutIntents({ ...session, checked, typeErrors, isChecking: false, scrolled: 0 });
     }
     case "progress":
-      return withoutWishes({ ...session, progress: happening.progress });
+      return withoutIntents({ ...session, progress: happening.progress });
     case "reset":
-      return withoutWishes({
+      return withoutIntents({
         ...verdictView(session),
         notice: `Reset to the stub. Your previous attempt is saved as ${happening.kept}.`,
       });
     case "trouble":
-      return withoutWishes({ ...session, notice: happening.sentence });
+      return withoutIntents({ ...session, notice: happening.sentence });
     case "solution":
-      return withoutWishes({ ...session, view: { kind: "solution", text: happening.text }, scrolled: 0 });
+      return withoutIntents({ ...session, view: { kind: "solution", text: happening.text }, scrolled: 0 });
   }
 }
 
 /** Starts a check, and leaves any other view so that its verdict is seen. */
 const checking = (session: Session): SessionStep => ({
   session: { ...verdictView(session), isChecking: true },
-  wishes: [{ kind: "check" }],
+  intents: [{ kind: "check" }],
 });
 
 function onKey(session: Session, key: Key): SessionStep {
@@ -134,46 +134,46 @@ function onKey(session: Session, key: Key): SessionStep {
   if (session.view.kind === "confirm") return onAnswer(session, session.view.what, key);
   switch (key) {
     case "q":
-      return { session, wishes: [{ kind: "quit" }] };
+      return { session, intents: [{ kind: "quit" }] };
     case "h":
       return anotherHint(session);
     case "l":
-      return withoutWishes(listView(session));
+      return withoutIntents(listView(session));
     case "r":
-      return withoutWishes({ ...session, view: { kind: "confirm", what: "reset" }, scrolled: 0 });
+      return withoutIntents({ ...session, view: { kind: "confirm", what: "reset" }, scrolled: 0 });
     case "s":
       if (session.isSolutionHidden)
-        return withoutWishes({ ...session, notice: "This course does not show the solution." });
+        return withoutIntents({ ...session, notice: "This course does not show the solution." });
       return hasPassed(session)
-        ? { session, wishes: [{ kind: "read solution" }] }
-        : withoutWishes({ ...session, view: { kind: "confirm", what: "solution" }, scrolled: 0 });
+        ? { session, intents: [{ kind: "read solution" }] }
+        : withoutIntents({ ...session, view: { kind: "confirm", what: "solution" }, scrolled: 0 });
     case "n": {
       const next = nextToDo(session.progress, session.slug);
-      if (next === null) return withoutWishes({ ...session, notice: "You have passed all exercises." });
-      return { session, wishes: [{ kind: "begin", slug: next }] };
+      if (next === null) return withoutIntents({ ...session, notice: "You have passed all exercises." });
+      return { session, intents: [{ kind: "begin", slug: next }] };
     }
     case "c":
       return checking(session);
     case "escape":
-      return withoutWishes(verdictView(session));
+      return withoutIntents(verdictView(session));
     case "up":
-      return withoutWishes(scrolledBy(session, -1));
+      return withoutIntents(scrolledBy(session, -1));
     case "down":
-      return withoutWishes(scrolledBy(session, 1));
+      return withoutIntents(scrolledBy(session, 1));
     case "page up":
-      return withoutWishes(scrolledBy(session, -10));
+      return withoutIntents(scrolledBy(session, -10));
     case "page down":
-      return withoutWishes(scrolledBy(session, 10));
+      return withoutIntents(scrolledBy(session, 10));
     case "enter":
     case "y":
-      return withoutWishes(session);
+      return withoutIntents(session);
   }
 }
 
 function onListKey(session: Session, marked: number, key: Key): SessionStep {
   const last = catalogue.length - 1;
   const mark = (index: number): SessionStep =>
-    withoutWishes({ ...session, view: { kind: "list", marked: Math.max(0, Math.min(last, index)) } });
+    withoutIntents({ ...session, view: { kind: "list", marked: Math.max(0, Math.min(last, index)) } });
   switch (key) {
     case "up":
       return mark(marked - 1);
@@ -184,19 +184,19 @@ function onListKey(session: Session, marked: number, key: Key): SessionStep {
     case "page down":
       return mark(last);
     case "enter":
-      return { session: verdictView(session), wishes: [{ kind: "begin", slug: catalogue[marked]!.slug }] };
+      return { session: verdictView(session), intents: [{ kind: "begin", slug: catalogue[marked]!.slug }] };
     case "q":
-      return { session, wishes: [{ kind: "quit" }] };
+      return { session, intents: [{ kind: "quit" }] };
     default:
-      return withoutWishes(verdictView(session));
+      return withoutIntents(verdictView(session));
   }
 }
 
 /** Anything but yes means no. */
 function onAnswer(session: Session, what: "reset" | "solution", key: Key): SessionStep {
   const back = verdictView(session);
-  if (key !== "y") return withoutWishes(back);
-  return { session: back, wishes: [{ kind: what === "reset" ? "reset" : "read solution" }] };
+  if (key !== "y") return withoutIntents(back);
+  return { session: back, intents: [{ kind: what === "reset" ? "reset" : "read solution" }] };
 }
 
 /** Shows the hints, and opens the next one if there is one. */
@@ -206,11 +206,11 @@ function anotherHint(session: Session): SessionStep {
   const shown: Session = { ...session, view: { kind: "hints" }, scrolled: 0 };
   // From another view, the first press only returns to the hints that are already open.
   const isMore = session.view.kind === "hints" || opened.length === 0;
-  if (nth === undefined || !isMore) return withoutWishes(shown);
+  if (nth === undefined || !isMore) return withoutIntents(shown);
   const exercises = { ...session.progress.exercises, [session.slug]: withHint(progressIn(session), nth) };
   return {
     session: { ...shown, progress: { ...session.progress, exercises } },
-    wishes: [{ kind: "note hint", nth }],
+    intents: [{ kind: "note hint", nth }],
   };
 }
 
@@ -240,4 +240,4 @@ const scrolledBy = (session: Session, lines: number): Session => ({
   scrolled: Math.max(0, session.scrolled + lines),
 });
 
-const withoutWishes = (session: Session): SessionStep => ({ session, wishes: [] });
+const withoutIntents = (session: Session): SessionStep => ({ session, intents: [] });

@@ -94,7 +94,7 @@ function transition<V extends ProtocolTypes>(
 }
 
 /** A message with its receiver. */
-export interface Letter<M> {
+export interface Envelope<M> {
   readonly to: NodeId;
   readonly message: M;
 }
@@ -106,14 +106,14 @@ export interface Letter<M> {
  * that sends no other messages.
  */
 export function sayingAll<V extends ProtocolTypes>(
-  letters: readonly Letter<V["message"]>[],
+  envelopes: readonly Envelope<V["message"]>[],
 ): Behaviour<V, null> {
   return {
     name: "says anything",
     initial: null,
     act: (memory, { input }) => ({
       memory,
-      effects: input.kind === "start" ? letters.map((letter) => ({ kind: "send", ...letter })) : [],
+      effects: input.kind === "start" ? envelopes.map((envelope) => ({ kind: "send", ...envelope })) : [],
     }),
   };
 }

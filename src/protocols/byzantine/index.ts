@@ -7,6 +7,6 @@ export {
   type Faulty,
   withFaulty,
   isFaultyState,
-  type Letter,
+  type Envelope,
   sayingAll,
 } from "./behaviour.ts";

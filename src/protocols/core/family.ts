@@ -53,9 +53,9 @@ export interface Knob {
   readonly name: KnobName;
   /** The description that `--help` shows. */
   readonly meaning: string;
-  readonly usual: number;
-  readonly least: number;
-  readonly most: number;
+  readonly byDefault: number;
+  readonly min: number;
+  readonly max: number;
 }
 
 /** The knobs of all families. They share one list so that a flag means the same thing for every model. */
@@ -97,11 +97,11 @@ export function resolveSettings(family: Family, given: Partial<Settings>): Setti
     );
   }
   const resolved = Object.fromEntries(knobNames.map((name) => [name, 0])) as Record<KnobName, number>;
-  for (const { name, usual, least, most } of family.knobs) {
-    const value = given[name] ?? usual;
-    if (!Number.isInteger(value) || value < least || value > most) {
+  for (const { name, byDefault, min, max } of family.knobs) {
+    const value = given[name] ?? byDefault;
+    if (!Number.isInteger(value) || value < min || value > max) {
       throw new SettingError(
-        `--${name} of ${family.name} must be an integer from ${least} to ${most}; got ${value}.`,
+        `--${name} of ${family.name} must be an integer from ${min} to ${max}; got ${value}.`,
       );
     }
     resolved[name] = value;

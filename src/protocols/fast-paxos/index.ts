@@ -20,7 +20,7 @@ export {
   fastFlexible,
   explainUnsafeSizes,
   fastPaxosQuorums,
-  leastFast,
+  smallestFastQuorum,
   uncheckedSizes,
   type ListedQuorums,
   fastExplicit,

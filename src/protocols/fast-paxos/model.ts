@@ -12,16 +12,16 @@ export const fastPaxosFamily = family({
   name: "fast-paxos",
   title: "Fast Paxos with coordinated recovery: fast and classic rounds alternate",
   knobs: [
-    { name: "nodes", meaning: "acceptors", usual: 4, least: 1, most: 5 },
-    { name: "proposers", meaning: "proposers, each with a different value", usual: 2, least: 1, most: 3 },
+    { name: "nodes", meaning: "acceptors", byDefault: 4, min: 1, max: 5 },
+    { name: "proposers", meaning: "proposers, each with a different value", byDefault: 2, min: 1, max: 3 },
     {
       name: "ballots",
       meaning: "number of rounds; rounds 1, 3 and 5 are fast",
-      usual: 2,
-      least: 1,
-      most: 6,
+      byDefault: 2,
+      min: 1,
+      max: 6,
     },
-    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", usual: 0, least: 0, most: 3 },
+    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", byDefault: 0, min: 0, max: 3 },
   ],
   model({ nodes: acceptors, proposers, ballots: rounds, crashes }) {
     const quorums = fastPaxosQuorums(nodes(acceptors));

@@ -69,11 +69,15 @@ export function explainUnsafeSizes(count: number, { phase1, classic, fast }: Fas
  */
 export function fastPaxosQuorums(acceptors: readonly NodeId[]): FastQuorums {
   const classic = majoritySize(acceptors.length);
-  return fastFlexible(acceptors, { phase1: classic, classic, fast: leastFast(acceptors.length, classic) });
+  return fastFlexible(acceptors, {
+    phase1: classic,
+    classic,
+    fast: smallestFastQuorum(acceptors.length, classic),
+  });
 }
 
 /** The smallest safe size of a fast quorum, given the size of a phase-1 quorum. */
-export function leastFast(count: number, phase1: number): number {
+export function smallestFastQuorum(count: number, phase1: number): number {
   return Math.floor((2 * count - phase1) / 2) + 1;
 }
 

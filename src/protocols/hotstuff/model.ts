@@ -27,20 +27,20 @@ export const hotStuffFamily = family({
   name: "hotstuff",
   title: "Chained HotStuff, with a faulty leader that extends two conflicting branches",
   knobs: [
-    { name: "nodes", meaning: "replicas; the first is the leader", usual: 4, least: 4, most: 5 },
+    { name: "nodes", meaning: "replicas; the first is the leader", byDefault: 4, min: 4, max: 5 },
     {
       name: "faulty",
       meaning: "faulty replicas, starting with the leader; 4 nodes tolerate one",
-      usual: 1,
-      least: 1,
-      most: 2,
+      byDefault: 1,
+      min: 1,
+      max: 2,
     },
     {
       name: "ballots",
       meaning: "number of views; one branch uses the first three, the other the last three",
-      usual: 6,
-      least: 3,
-      most: 9,
+      byDefault: 6,
+      min: 3,
+      max: 9,
     },
   ],
   model({ nodes, faulty, ballots: views }) {

@@ -27,7 +27,7 @@ export function logEventIn<C, R>(decision: Decision<C, R>) {
 /** The session lens of HotStuff, which extracts the commands of clients and their results. */
 export const sessionsOf = <C, R>() => commandSessions<C, Decision<C, R>>();
 
-/** The lens for `onlyAskedExecuted`, which extracts the commands that clients submit and that nodes execute. */
+/** Extracts the commands that clients submit and that nodes execute. */
 export function askedAndExecuted<C, R>() {
   return {
     asked: sessionsOf<C, R>().asked,

@@ -12,6 +12,6 @@ export {
   type Memory,
   type Recovered,
   type Joints,
-  soundJoints,
+  defaultJoints,
 } from "./parts.ts";
 export type { JoinedLog, Disk, ReplicaState, Campaign } from "./vocabulary.ts";

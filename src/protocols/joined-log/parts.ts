@@ -170,7 +170,7 @@ export interface Joints<C = unknown> {
 }
 
 /** The reference implementation of the glue between the parts. */
-export function soundJoints<C>(): Joints<C> {
+export function defaultJoints<C>(): Joints<C> {
   return { acceptorAt, withAcceptor, proposals, recovered };
 }
 

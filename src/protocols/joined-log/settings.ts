@@ -8,7 +8,7 @@ import {
   type TimerSpan,
 } from "../core/index.ts";
 import type { ProposerContext } from "../single-decree/index.ts";
-import { courseParts, soundJoints, type Joints, type Parts } from "./parts.ts";
+import { courseParts, defaultJoints, type Joints, type Parts } from "./parts.ts";
 import type { Message } from "./vocabulary.ts";
 
 export interface JoinedConfiguration<S = unknown, C = unknown, R = unknown> {
@@ -39,7 +39,7 @@ export function settingsOf(configuration: JoinedConfiguration): Settings {
     service,
     timing: { ...defaultLeaderTiming, ...timing },
     parts: { ...courseParts(), ...parts },
-    joints: { ...soundJoints(), ...joints },
+    joints: { ...defaultJoints(), ...joints },
   };
 }
 

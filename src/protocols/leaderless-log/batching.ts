@@ -8,7 +8,7 @@ import type { Batch, Batching, BatchingInput, Command } from "./vocabulary.ts";
  * A client's next command is held back while its previous one is in flight. Otherwise, if the previous command lost its slot, the
  * next one could overtake it.
  */
-export const soundBatching: Batching = { nextBatch, requeue };
+export const defaultBatching: Batching = { nextBatch, requeue };
 
 function nextBatch({ queue, inFlight, now, size, delay, window }: BatchingInput): readonly Command[] {
   if (inFlight.length >= window) return [];

@@ -13,7 +13,7 @@ import {
   withoutItem,
 } from "../core/index.ts";
 import { singleDecree, type SingleDecree } from "../single-decree/index.ts";
-import { soundBatching } from "./batching.ts";
+import { defaultBatching } from "./batching.ts";
 import type {
   Batch,
   BatchingInput,
@@ -31,7 +31,7 @@ import type {
  * It needs more messages than Multi-Paxos, and proposers contend for the same slots.
  */
 export function leaderlessLog(configuration: Configuration): Protocol<LeaderlessLog> {
-  const { quorums, retry, batching = soundBatching, gapAfter = milliseconds(100) } = configuration;
+  const { quorums, retry, batching = defaultBatching, gapAfter = milliseconds(100) } = configuration;
   const paxos = singleDecree<Batch>(retry === undefined ? { quorums } : { quorums, retry });
   const settings: Settings = { ...configuration, batching, gapAfter, paxos };
   return {

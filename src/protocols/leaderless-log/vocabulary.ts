@@ -52,7 +52,7 @@ export interface Configuration {
   readonly size: number;
   readonly delay: Duration;
   readonly window: number;
-  /** By default `soundBatching`. */
+  /** By default `defaultBatching`. */
   readonly batching?: Batching;
   readonly retry?: RetryPolicy;
   /** How long a gap may block the log before this node fills it. By default 100 ms. */

@@ -6,9 +6,9 @@ export const messageSetPaxosFamily: Family = {
   name: "message-set-paxos",
   title: "Paxos as Lamport specifies it in TLA+, with a set of messages",
   knobs: [
-    { name: "nodes", meaning: "acceptors", usual: 3, least: 1, most: 5 },
-    { name: "ballots", meaning: "number of ballots, counted from 0", usual: 2, least: 1, most: 4 },
-    { name: "values", meaning: "number of values that a leader may propose", usual: 2, least: 1, most: 3 },
+    { name: "nodes", meaning: "acceptors", byDefault: 3, min: 1, max: 5 },
+    { name: "ballots", meaning: "number of ballots, counted from 0", byDefault: 2, min: 1, max: 4 },
+    { name: "values", meaning: "number of values that a leader may propose", byDefault: 2, min: 1, max: 3 },
   ],
   subject: ({ nodes: acceptors, ballots, values }) => ({
     kind: "specification",

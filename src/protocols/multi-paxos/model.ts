@@ -27,10 +27,10 @@ export const multiPaxosFamily = family({
   name: "multi-paxos",
   title: "Multi-Paxos: three nodes replicate a ledger",
   knobs: [
-    { name: "slots", meaning: "maximum length of the log", usual: 2, least: 1, most: 3 },
-    { name: "proposers", meaning: "nodes that may lead", usual: 2, least: 1, most: 3 },
-    { name: "ballots", meaning: "number of ballots", usual: 2, least: 1, most: 6 },
-    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", usual: 1, least: 0, most: 3 },
+    { name: "slots", meaning: "maximum length of the log", byDefault: 2, min: 1, max: 3 },
+    { name: "proposers", meaning: "nodes that may lead", byDefault: 2, min: 1, max: 3 },
+    { name: "ballots", meaning: "number of ballots", byDefault: 2, min: 1, max: 6 },
+    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", byDefault: 1, min: 0, max: 3 },
   ],
   model({ slots, proposers, ballots, crashes }) {
     const quorums = majority(nodes(3));

@@ -175,7 +175,7 @@ interface ReadRules<S = unknown, C = unknown, R = unknown> {
   /** The time, on the leader's clock, from which an acknowledged heartbeat counts towards the lease. */
   readonly leaseFrom: (sentAt: Time, answeredAt: Time) => Time;
   /** The length of the lease on the leader's clock, if followers wait for `patience` on their own clocks. */
-  readonly leaseLength: (patience: Duration, clockDrift: number) => Duration;
+  readonly leaseLength: (timeout: Duration, clockDrift: number) => Duration;
   /** Whether this leader can be sure that it has applied every chosen slot. */
   readonly mayServe: (state: NodeState<S, C, R>, now: Time) => boolean;
   /** Combines the responses of two nodes into the slot below which the log must be applied. */

@@ -7,8 +7,8 @@ import { firstCome, plainMajority, type NaiveVote } from "./index.ts";
 type V = NaiveVote<string>;
 
 const knobs: readonly Knob[] = [
-  { name: "nodes", meaning: "voters", usual: 3, least: 2, most: 5 },
-  { name: "proposers", meaning: "voters that also propose", usual: 2, least: 1, most: 3 },
+  { name: "nodes", meaning: "voters", byDefault: 3, min: 2, max: 5 },
+  { name: "proposers", meaning: "voters that also propose", byDefault: 2, min: 1, max: 3 },
 ];
 
 /** A consensus model for a naive voting scheme, which must decide one of the proposed values. */
@@ -35,7 +35,10 @@ export const firstComeFamily = family({
 export const plainMajorityFamily = family({
   name: "naive-majority",
   title: "Naive consensus: a majority vote, repeated if there is no majority",
-  knobs: [...knobs, { name: "ballots", meaning: "maximum rounds per proposer", usual: 2, least: 1, most: 4 }],
+  knobs: [
+    ...knobs,
+    { name: "ballots", meaning: "maximum rounds per proposer", byDefault: 2, min: 1, max: 4 },
+  ],
   model(settings): Model<V> {
     const { ballots: rounds } = settings;
     const askAgainAfter = rounds === 1 ? null : milliseconds(100);

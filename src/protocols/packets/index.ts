@@ -30,11 +30,11 @@ export interface PackedState<V extends ProtocolTypes> {
   /** The state of the wrapped protocol. */
   readonly inner: V["state"];
   /** The messages that are waiting to be sent. */
-  readonly outbox: readonly Letter<V["message"]>[];
+  readonly outbox: readonly Envelope<V["message"]>[];
 }
 
 /** A message with its receiver. */
-export interface Letter<M> {
+export interface Envelope<M> {
   readonly to: NodeId;
   readonly message: M;
 }
@@ -102,9 +102,9 @@ function step<V extends ProtocolTypes>(
     effects.push(...transition.effects);
   }
   if (inner === state.inner && effects.length === 0) return unchanged(state);
-  const { done, own, letters } = splitEffects(effects, context.self);
-  if (delay === 0 || letters.length === 0) {
-    return { state: { ...state, inner }, effects: [...done, ...packets<V>([...own, ...letters])] };
+  const { done, own, envelopes } = splitEffects(effects, context.self);
+  if (delay === 0 || envelopes.length === 0) {
+    return { state: { ...state, inner }, effects: [...done, ...packets<V>([...own, ...envelopes])] };
   }
   const setTimer: Effect<Packed<V>> = {
     kind: "set-timer",
@@ -112,7 +112,7 @@ function step<V extends ProtocolTypes>(
     after: { min: delay, max: delay },
   };
   return {
-    state: { inner, outbox: [...state.outbox, ...letters] },
+    state: { inner, outbox: [...state.outbox, ...envelopes] },
     effects: [...done, ...packets<V>(own), ...(state.outbox.length === 0 ? [setTimer] : [])],
   };
 }
@@ -127,8 +127,8 @@ interface SplitEffects<V extends ProtocolTypes> {
   /** The effects other than messages. */
   readonly done: readonly Effect<Packed<V>>[];
   /** The node's messages to itself, which are sent without delay. */
-  readonly own: readonly Letter<V["message"]>[];
-  readonly letters: readonly Letter<V["message"]>[];
+  readonly own: readonly Envelope<V["message"]>[];
+  readonly envelopes: readonly Envelope<V["message"]>[];
 }
 
 /**
@@ -142,18 +142,18 @@ function splitEffects<V extends ProtocolTypes>(effects: readonly Effect<V>[], se
   return {
     done: write === undefined ? rest : [write, ...rest],
     own: sends.filter(({ to }) => to === self),
-    letters: sends.filter(({ to }) => to !== self),
+    envelopes: sends.filter(({ to }) => to !== self),
   };
 }
 
 /** Builds one packet per receiver, in the order of each receiver's first message. */
 function packets<V extends ProtocolTypes>(
-  letters: readonly Letter<V["message"]>[],
+  envelopes: readonly Envelope<V["message"]>[],
 ): readonly { readonly kind: "send"; readonly to: NodeId; readonly message: Packet<V["message"]> }[] {
-  const byReceiver = Map.groupBy(letters, ({ to }) => to);
-  return [...byReceiver].map(([to, letters]) => ({
+  const byReceiver = Map.groupBy(envelopes, ({ to }) => to);
+  return [...byReceiver].map(([to, envelopes]) => ({
     kind: "send",
     to,
-    message: { kind: "packet", messages: letters.map(({ message }) => message) },
+    message: { kind: "packet", messages: envelopes.map(({ message }) => message) },
   }));
 }

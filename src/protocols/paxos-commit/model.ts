@@ -12,16 +12,16 @@ export const paxosCommitFamily = family({
   name: "paxos-commit",
   title: "Paxos Commit: atomic commit for two resource managers, even if a leader crashes",
   knobs: [
-    { name: "nodes", meaning: "acceptors", usual: 3, least: 1, most: 5 },
-    { name: "proposers", meaning: "leaders; the first starts the commit", usual: 2, least: 1, most: 3 },
+    { name: "nodes", meaning: "acceptors", byDefault: 3, min: 1, max: 5 },
+    { name: "proposers", meaning: "leaders; the first starts the commit", byDefault: 2, min: 1, max: 3 },
     {
       name: "ballots",
       meaning: "number of ballots for leaders, besides the resource managers' own",
-      usual: 2,
-      least: 1,
-      most: 6,
+      byDefault: 2,
+      min: 1,
+      max: 6,
     },
-    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", usual: 1, least: 0, most: 3 },
+    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", byDefault: 1, min: 0, max: 3 },
   ],
   model: ({ nodes: acceptors, proposers: leaders, ballots, crashes }) => ({
     ...paxosCommitModel({ acceptors, leaders, ballots, crashes }),

@@ -1,6 +1,6 @@
 // A model of PBFT that is small enough to search through several view changes.
 import { formatCount, formatList, pluralise } from "../../text/index.ts";
-import { byzantineGroup, unauthenticated, type Letter } from "../byzantine/index.ts";
+import { byzantineGroup, unauthenticated, type Envelope } from "../byzantine/index.ts";
 import { committee, SettingError } from "../core/family.ts";
 import {
   itemsFrom,
@@ -182,7 +182,7 @@ function membersOf(view: View, { views, correct, group }: Setup): readonly NodeI
  * Confines each view to its members, and offers them the request that conflicts with the previous view's. If there is one
  * sequence number, the other replicas are offered the other request, so that the primary can misuse their prepares later.
  */
-function arrives({ to, message }: Letter<V["message"]>, setup: Setup): boolean {
+function arrives({ to, message }: Envelope<V["message"]>, setup: Setup): boolean {
   const { views, sequences, primary, isConfined } = setup;
   if (!isConfined || to === primary || !("view" in message)) return true;
   const isMember = membersOf(message.view, setup).includes(to);

@@ -1,5 +1,5 @@
 /** The messages that faulty replicas may send in the models of PBFT. */
-import type { Letter } from "../byzantine/behaviour.ts";
+import type { Envelope } from "../byzantine/behaviour.ts";
 import { digestOf, signatures } from "../byzantine/signatures.ts";
 import type { NodeId } from "../core/index.ts";
 import {
@@ -49,7 +49,7 @@ export function messagesOf(
   liar: NodeId,
   to: NodeId,
   subjects: Subjects,
-): readonly Letter<PrePrepare<string> | Prepare | Commit>[] {
+): readonly Envelope<PrePrepare<string> | Prepare | Commit>[] {
   const prePrepares = prePreparesFor(subjects);
   const votes = prePrepares.flatMap(({ view, sequence, digest }) => {
     const vote = { view, sequence, digest, replica: liar };
@@ -63,7 +63,7 @@ export function messagesOf(
  * The receiver's own prepares, which any replica may replay to it. They may arrive before the receiver has sent them,
  * which is harmless as long as it counts its own vote only once.
  */
-export function echoesTo(to: NodeId, subjects: Subjects): readonly Letter<Prepare>[] {
+export function echoesTo(to: NodeId, subjects: Subjects): readonly Envelope<Prepare>[] {
   return prePreparesFor(subjects).map(({ view, sequence, digest }) => ({
     to,
     message: signingKeys.sealed<Prepare>({ kind: "prepare", view, sequence, digest, replica: to }),
@@ -71,7 +71,7 @@ export function echoesTo(to: NodeId, subjects: Subjects): readonly Letter<Prepar
 }
 
 /** A view-change message for view 1 that claims that nothing has prepared. */
-export function emptyViewChange(liar: NodeId, to: NodeId): Letter<ViewChange<string>> {
+export function emptyViewChange(liar: NodeId, to: NodeId): Envelope<ViewChange<string>> {
   const message = signingKeys.sealed<ViewChange<string>>({
     kind: "view-change",
     view: 1,

@@ -10,7 +10,7 @@ import {
 } from "../core/index.ts";
 import { markPure } from "../core/purity.ts";
 import type { Model, Sometimes } from "../core/model.ts";
-import { byzantineGroup, sayingAll, withFaulty, type Letter } from "../byzantine/index.ts";
+import { byzantineGroup, sayingAll, withFaulty, type Envelope } from "../byzantine/index.ts";
 import { among, appliedInOrder, logAgreement } from "../properties/index.ts";
 import { logEventIn } from "./observers.ts";
 import { pbft } from "./node.ts";
@@ -27,16 +27,16 @@ export const pbftFamily = family({
   name: "pbft",
   title: "PBFT in a single view, with a primary that may equivocate",
   knobs: [
-    { name: "nodes", meaning: "replicas; the first is the primary", usual: 4, least: 3, most: 5 },
+    { name: "nodes", meaning: "replicas; the first is the primary", byDefault: 4, min: 3, max: 5 },
     {
       name: "faulty",
       meaning: "faulty replicas, starting with the primary; 4 nodes tolerate one, 3 none",
-      usual: 1,
-      least: 1,
-      most: 2,
+      byDefault: 1,
+      min: 1,
+      max: 2,
     },
-    { name: "values", meaning: "requests, each in a separate batch", usual: 2, least: 1, most: 3 },
-    { name: "slots", meaning: "sequence numbers", usual: 1, least: 1, most: 2 },
+    { name: "values", meaning: "requests, each in a separate batch", byDefault: 2, min: 1, max: 3 },
+    { name: "slots", meaning: "sequence numbers", byDefault: 1, min: 1, max: 2 },
   ],
   model({ nodes, faulty, values, slots }) {
     if (nodes - faulty < 2) {
@@ -99,9 +99,9 @@ export interface AmongLiars {
   /** Whether faulty replicas also replay each replica's own prepares to it. By default they do not. */
   readonly echoes?: boolean;
   /** Filters the messages that faulty replicas may send. By default all are allowed. */
-  readonly said?: (letter: Letter<ResolutionPbft["message"]>) => boolean;
+  readonly said?: (envelope: Envelope<ResolutionPbft["message"]>) => boolean;
   /** Filters the messages between correct replicas; those that it rejects are lost. By default all arrive. */
-  readonly arrives?: (letter: Letter<ResolutionPbft["message"]>) => boolean;
+  readonly arrives?: (envelope: Envelope<ResolutionPbft["message"]>) => boolean;
 }
 
 interface Correct {

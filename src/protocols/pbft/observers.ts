@@ -25,7 +25,7 @@ export function logEventIn<S, C, R>(decision: Decision<S, C, R>) {
 /** The session lens of PBFT, which extracts the commands of clients and their results. */
 export const sessionsOf = <S, C, R>() => commandSessions<C, Decision<S, C, R>>();
 
-/** The lens for `onlyAskedExecuted`, which extracts the commands that clients submit and that nodes execute. */
+/** Extracts the commands that clients submit and that nodes execute. */
 export function askedAndExecuted<S, C, R>() {
   return {
     asked: sessionsOf<S, C, R>().asked,

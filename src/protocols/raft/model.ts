@@ -30,10 +30,10 @@ export const raftFamily = family({
   name: "raft",
   title: "Raft: three servers replicate a ledger",
   knobs: [
-    { name: "slots", meaning: "maximum length of the log", usual: 2, least: 1, most: 3 },
-    { name: "proposers", meaning: "servers that take turns as candidate", usual: 2, least: 1, most: 3 },
-    { name: "ballots", meaning: "number of terms", usual: 2, least: 1, most: 6 },
-    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", usual: 1, least: 0, most: 3 },
+    { name: "slots", meaning: "maximum length of the log", byDefault: 2, min: 1, max: 3 },
+    { name: "proposers", meaning: "servers that take turns as candidate", byDefault: 2, min: 1, max: 3 },
+    { name: "ballots", meaning: "number of terms", byDefault: 2, min: 1, max: 6 },
+    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", byDefault: 1, min: 0, max: 3 },
   ],
   model({ slots, proposers, ballots, crashes }) {
     const protocol = raft({
@@ -64,13 +64,13 @@ const election = (name: string, title: string, timeouts: Timeouts): Family =>
     name,
     title,
     knobs: [
-      { name: "nodes", meaning: "servers", usual: 3, least: 2, most: 5 },
+      { name: "nodes", meaning: "servers", byDefault: 3, min: 2, max: 5 },
       {
         name: "ballots",
         meaning: "maximum difference between the servers' terms",
-        usual: 2,
-        least: 1,
-        most: 5,
+        byDefault: 2,
+        min: 1,
+        max: 5,
       },
     ],
     model: ({ nodes: servers, ballots: terms }) => ({

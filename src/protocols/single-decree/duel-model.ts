@@ -11,7 +11,7 @@ const duel = (name: string, title: string, timeouts: Timeouts): Family =>
     name,
     title,
     knobs: [
-      { name: "ballots", meaning: "maximum difference between ballot rounds", usual: 3, least: 2, most: 5 },
+      { name: "ballots", meaning: "maximum difference between ballot rounds", byDefault: 3, min: 2, max: 5 },
     ],
     model: ({ ballots: rounds }) => ({ ...duelModel({ timeouts, rounds }), phrases: singleDecreePhrases }),
   });

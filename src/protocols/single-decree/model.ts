@@ -18,12 +18,12 @@ export const singleDecreeFamily = family({
   name: "single-decree",
   title: "Single-decree Paxos, with separate nodes for each role",
   knobs: [
-    { name: "nodes", meaning: "acceptors", usual: 3, least: 1, most: 5 },
-    { name: "proposers", meaning: "proposers, each with a different value", usual: 2, least: 1, most: 4 },
-    { name: "ballots", meaning: "number of ballots", usual: 3, least: 1, most: 9 },
-    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", usual: 0, least: 0, most: 3 },
-    { name: "loss", meaning: "messages that may be lost", usual: 0, least: 0, most: 99 },
-    { name: "duplicate", meaning: "messages that may be duplicated", usual: 0, least: 0, most: 9 },
+    { name: "nodes", meaning: "acceptors", byDefault: 3, min: 1, max: 5 },
+    { name: "proposers", meaning: "proposers, each with a different value", byDefault: 2, min: 1, max: 4 },
+    { name: "ballots", meaning: "number of ballots", byDefault: 3, min: 1, max: 9 },
+    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", byDefault: 0, min: 0, max: 3 },
+    { name: "loss", meaning: "messages that may be lost", byDefault: 0, min: 0, max: 99 },
+    { name: "duplicate", meaning: "messages that may be duplicated", byDefault: 0, min: 0, max: 9 },
   ],
   model({ nodes: acceptors, ...bounds }) {
     // A crash during a broadcast breaks the symmetry, because only some acceptors receive the message.

@@ -12,8 +12,8 @@ export const twoPhaseCommitFamily = family({
   name: "two-phase-commit",
   title: "Two-phase commit: atomic, but blocks while the coordinator is down",
   knobs: [
-    { name: "nodes", meaning: "nodes, including the coordinator", usual: 3, least: 2, most: 5 },
-    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", usual: 1, least: 0, most: 3 },
+    { name: "nodes", meaning: "nodes, including the coordinator", byDefault: 3, min: 2, max: 5 },
+    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", byDefault: 1, min: 0, max: 3 },
   ],
   model({ nodes: count, crashes }): Model<TwoPhaseCommit<string>> {
     const [coordinator = 0, ...participants] = nodes(count);

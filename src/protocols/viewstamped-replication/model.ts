@@ -13,9 +13,9 @@ export const viewstampedReplicationFamily = family({
   name: "viewstamped-replication",
   title: "Viewstamped Replication: three replicas keep a ledger in memory",
   knobs: [
-    { name: "slots", meaning: "number of operations", usual: 1, least: 1, most: 3 },
-    { name: "ballots", meaning: "number of views", usual: 2, least: 1, most: 4 },
-    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", usual: 1, least: 0, most: 3 },
+    { name: "slots", meaning: "number of operations", byDefault: 1, min: 1, max: 3 },
+    { name: "ballots", meaning: "number of views", byDefault: 2, min: 1, max: 4 },
+    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", byDefault: 1, min: 0, max: 3 },
   ],
   model({ slots, ballots, crashes }) {
     const model = replicationModel({

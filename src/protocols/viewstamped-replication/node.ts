@@ -46,7 +46,7 @@ import {
   type ReplicaState,
   type Settings,
   type StepResult,
-  type ViewstampedReplication as Vocabulary,
+  type ViewstampedReplication,
 } from "./vocabulary.ts";
 
 /**
@@ -60,10 +60,10 @@ import {
  */
 export function viewstampedReplication<S, C, R>(
   configuration: Configuration<S, C, R>,
-): Protocol<Vocabulary<S, C, R>>;
+): Protocol<ViewstampedReplication<S, C, R>>;
 // Internally the state machine's types are `unknown`, because the protocol never inspects its states, commands or
 // results.
-export function viewstampedReplication(configuration: Configuration): Protocol<Vocabulary> {
+export function viewstampedReplication(configuration: Configuration): Protocol<ViewstampedReplication> {
   const common = settingsOf(configuration);
   const settingsFor = perNode(common);
   const initial: ReplicaState = {
@@ -77,7 +77,7 @@ export function viewstampedReplication(configuration: Configuration): Protocol<V
     recoveries: 0,
     waiting: emptyArray,
   };
-  const protocol: Protocol<Vocabulary> = {
+  const protocol: Protocol<ViewstampedReplication> = {
     name: "Viewstamped Replication",
     phrases: replicationPhrases,
     initial: () => initial,
@@ -111,18 +111,22 @@ function settingsOf(configuration: Configuration): Settings {
 /** Invariant: the view-number and the recovery count are persisted before any message that contains them is sent. */
 function step(
   before: ReplicaState,
-  input: Input<Vocabulary>,
+  input: Input<ViewstampedReplication>,
   settings: NodeSettings,
-): Transition<Vocabulary> {
+): Transition<ViewstampedReplication> {
   const { state, effects } = react(before, input, settings);
   const mustPersist = input.kind === "start" || state.view !== before.view;
   if (!mustPersist) return { state, effects };
   const { view, recoveries } = state;
-  const persist: Effect<Vocabulary> = { kind: "persist", value: { recoveries, view } };
+  const persist: Effect<ViewstampedReplication> = { kind: "persist", value: { recoveries, view } };
   return { state, effects: [persist, ...effects] };
 }
 
-function react(state: ReplicaState, input: Input<Vocabulary>, settings: NodeSettings): StepResult {
+function react(
+  state: ReplicaState,
+  input: Input<ViewstampedReplication>,
+  settings: NodeSettings,
+): StepResult {
   switch (input.kind) {
     case "start":
       return start(state, input.persisted, settings);
@@ -135,7 +139,11 @@ function react(state: ReplicaState, input: Input<Vocabulary>, settings: NodeSett
   }
 }
 
-function onTimer(state: ReplicaState, timer: Vocabulary["timer"], settings: NodeSettings): StepResult {
+function onTimer(
+  state: ReplicaState,
+  timer: ViewstampedReplication["timer"],
+  settings: NodeSettings,
+): StepResult {
   switch (timer) {
     case "heartbeat":
       return onHeartbeatTimer(state, settings);

@@ -14,10 +14,10 @@ export const zabFamily = family({
   name: "zab",
   title: "Zab: three processes replicate a ledger",
   knobs: [
-    { name: "slots", meaning: "number of transactions", usual: 2, least: 1, most: 3 },
-    { name: "proposers", meaning: "processes that take turns as leader", usual: 2, least: 1, most: 3 },
-    { name: "ballots", meaning: "number of election rounds", usual: 2, least: 1, most: 4 },
-    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", usual: 0, least: 0, most: 3 },
+    { name: "slots", meaning: "number of transactions", byDefault: 2, min: 1, max: 3 },
+    { name: "proposers", meaning: "processes that take turns as leader", byDefault: 2, min: 1, max: 3 },
+    { name: "ballots", meaning: "number of election rounds", byDefault: 2, min: 1, max: 4 },
+    { name: "crashes", meaning: "maximum crashes per run; nodes may restart", byDefault: 0, min: 0, max: 3 },
   ],
   model({ slots, proposers, ballots, crashes }) {
     const model = zabModel({

@@ -72,11 +72,11 @@ function describeEvent<V extends ProtocolTypes>(
   const plain = (word: string, text: string) => ({ face: { word, glyphs: [] }, text });
   switch (action.kind) {
     case "request": {
-      const wish = phrasebook(stagePhrases(model)).wish(action.request, name);
+      const request = phrasebook(stagePhrases(model)).wish(action.request, name);
       const [token] = valuesAskedFor(action.request);
-      const text = `Ask ${node} ${wish}`;
+      const text = `Ask ${node} ${request}`;
       return token === undefined
-        ? plain(`ask ${wish}`, text)
+        ? plain(`ask ${request}`, text)
         : { face: { word: "ask for", glyphs: [{ token }] }, text };
     }
     case "timer":

@@ -30,7 +30,7 @@ import type { Milestone } from "../../figures/index.ts";
 import { judgesCalls, type JudgedCalls } from "../../protocols/properties/index.ts";
 import {
   play,
-  problemIn,
+  describeViolation,
   ScriptError,
   type Run,
   type Sentence,
@@ -93,7 +93,7 @@ export function counterexample<V extends ProtocolTypes>(
   const name = (node: NodeId): string => run.trace.names[node] ?? `node ${node}`;
   return {
     ...violation,
-    problem: problemIn(run) ?? violation.problem,
+    problem: describeViolation(run) ?? violation.problem,
     timing:
       violation.loop === undefined && model.time === undefined
         ? muted(() => timingOf(model, violation.script, violation.property))
@@ -104,7 +104,7 @@ export function counterexample<V extends ProtocolTypes>(
     history: broken?.history?.(seen, name) ?? [],
     calls: broken !== undefined && judgesCalls(broken) ? broken.judged(seen, name) : null,
     milestones: (broken?.unseen?.(seen) ?? []).map(({ step, words }) => ({ at: story[step - 1]!.at, words })),
-    ...(violation.loop && { lap: lapOf(violation.loop, violation.script.length, story) }),
+    ...(violation.loop && { lap: cycleOf(violation.loop, violation.script.length, story) }),
     phrases: hinted,
   };
 }
@@ -172,7 +172,7 @@ const pace = milliseconds(10);
  * Locates the cycle of a script in its narration.
  * @param length the length of the script.
  */
-export function lapOf({ from, rise }: Loop, length: number, story: readonly Sentence[]): DrawnLap {
+export function cycleOf({ from, rise }: Loop, length: number, story: readonly Sentence[]): DrawnLap {
   const begin = (from + 0.5) * pace;
   return {
     from: begin,
@@ -232,7 +232,7 @@ export function playedText<V extends ProtocolTypes>(run: PlayedRun<V>): string {
 /** Summarises the outcome of a replay in one sentence. */
 export function endingOf<V extends ProtocolTypes>(run: PlayedRun<V>): string {
   const { violation, impossible } = run;
-  if (violation !== null) return `Violated: ${violation.property}: ${problemIn(run)}.`;
+  if (violation !== null) return `Violated: ${violation.property}: ${describeViolation(run)}.`;
   return impossible === null
     ? "This run violates no property."
     : `This run is not possible here, and no property is violated up to that point. ${impossible}`;

@@ -94,18 +94,18 @@ export function datedLines(
 }
 
 /** Numbers the lines of a narration for a terminal. An arrow in the margin leads from the end of a cycle to its start. */
-export function storyLines(story: readonly string[], lap?: Lap): readonly string[] {
+export function storyLines(story: readonly string[], cycle?: Lap): readonly string[] {
   const width = `${story.length}`.length;
   const numbered = story.map((line, index) => `${`${index + 1}`.padStart(width)}. ${line}`);
-  if (lap === undefined) return numbered;
+  if (cycle === undefined) return numbered;
   const last = story.length - 1;
   const margin = (index: number): string => {
-    if (index < lap.sentence) return "   ";
-    if (lap.sentence === last) return "↻  ";
-    if (index === lap.sentence) return "┌▶ ";
+    if (index < cycle.sentence) return "   ";
+    if (cycle.sentence === last) return "↻  ";
+    if (index === cycle.sentence) return "┌▶ ";
     return index === last ? "└─ " : "│  ";
   };
-  return [...numbered.map((line, index) => `${margin(index)}${line}`), "", describeCycle(lap)];
+  return [...numbered.map((line, index) => `${margin(index)}${line}`), "", describeCycle(cycle)];
 }
 
 const describeCycle = ({ sentence, rise = 0 }: Lap): string =>

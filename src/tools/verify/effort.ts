@@ -238,4 +238,4 @@ function crashBounds(crashes: Model<ProtocolTypes>["crashes"], names: readonly s
   return [`at most ${formatCount(most, "crash", "crashes")}${nodeNames}, ${where}; ${fate}`];
 }
 
-const atMost = (most: number): string => (most === Infinity ? "any number" : `at most ${most}`);
+const atMost = (max: number): string => (max === Infinity ? "any number" : `at most ${max}`);

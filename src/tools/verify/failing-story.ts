@@ -1,5 +1,11 @@
 import { muted } from "../../engine/check/index.ts";
-import { originOf, tell, type Sentence, type StepTaken, type Trace } from "../../engine/sim/index.ts";
+import {
+  originOf,
+  describeTrace,
+  type Sentence,
+  type StepTaken,
+  type Trace,
+} from "../../engine/sim/index.ts";
 import type { Phrasebook, ProtocolTypes } from "../../protocols/core/index.ts";
 import { Anomalies } from "../../figures/player/index.ts";
 
@@ -14,7 +20,10 @@ export function tellWithAnomalies<V extends ProtocolTypes>(
   steps = stepsIfCrashed(trace),
 ): readonly Sentence[] {
   const anomalies = new Anomalies(trace, steps);
-  return tell(trace, phrases).map((one) => ({ ...one, text: anomalies.annotate(one.text, one.from) }));
+  return describeTrace(trace, phrases).map((one) => ({
+    ...one,
+    text: anomalies.annotate(one.text, one.from),
+  }));
 }
 
 function stepsIfCrashed<V extends ProtocolTypes>(trace: Trace<V>): readonly StepTaken<V>[] {

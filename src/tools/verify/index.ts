@@ -31,7 +31,7 @@ export {
 export {
   type Counterexample,
   counterexample,
-  lapOf,
+  cycleOf,
   type PlayedRun,
   playIn,
   playedText,
@@ -122,7 +122,7 @@ export {
   localWalker,
 } from "./walk.ts";
 export { type ExplorerOptions, type ExplorerView, explorerPageHtml, explorerView } from "./explorer.ts";
-export { problemIn } from "../../engine/sim/index.ts";
+export { describeViolation } from "../../engine/sim/index.ts";
 export { shorteningSeconds, stopCondition } from "./deadline.ts";
 export { tellWithAnomalies } from "./failing-story.ts";
 export { StormActivity } from "./storm-activity.ts";

@@ -66,7 +66,7 @@ type NetworkModel = NonNullable<Model<ProtocolTypes>["network"]>;
 function networksWithFewerFaults(network: NetworkModel): readonly NetworkModel[] {
   if (network.kind === "set") return [];
   const { loss = 0, duplication = 0 } = network;
-  const oneLess = (most: number): number => (most === Infinity ? 0 : most - 1);
+  const oneLess = (max: number): number => (max === Infinity ? 0 : max - 1);
   return [
     ...(duplication > 0 ? [{ ...network, duplication: oneLess(duplication) }] : []),
     ...(loss > 0 ? [{ ...network, loss: oneLess(loss) }] : []),

@@ -1,6 +1,6 @@
 /** Gives the explorers the steps of a script as its counterexample numbers and narrates them. */
 import { muted, type Model } from "../../engine/check/index.ts";
-import { tell, type Trace } from "../../engine/sim/index.ts";
+import { describeTrace, type Trace } from "../../engine/sim/index.ts";
 import {
   hintsIn,
   isStartCrash,
@@ -53,7 +53,7 @@ export function scriptPlayback<V extends ProtocolTypes>(
     ...(model.phrases && { phrases: model.phrases }),
     ...(store && { store, nodes: trace.names }),
   });
-  let next = tell(traceOf(model, script.filter(isStartCrash))).length;
+  let next = describeTrace(traceOf(model, script.filter(isStartCrash))).length;
   const firstMoves = script.map((action) => {
     if (isStartCrash(action)) return null;
     const first = next;

@@ -87,7 +87,7 @@ export class StormActivity<V extends ProtocolTypes> {
     this.#total.answered += answered;
     if (requests.length > 0 && (completed === 0 || isStuck)) this.#total.idleStorms++;
     const reached = this.#needsAnswers ? this.#answered : this.#submitted;
-    this.#furthest = this.#furthest.map((most, node) => Math.max(most, reached[node]!));
+    this.#furthest = this.#furthest.map((max, node) => Math.max(max, reached[node]!));
     this.#submitted = this.#zeros();
     this.#answered = this.#zeros();
     this.#open.clear();

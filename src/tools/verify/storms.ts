@@ -12,7 +12,7 @@ import {
 } from "../../protocols/core/index.ts";
 import { namesOf, type Model, type Sometimes } from "../../engine/check/index.ts";
 import {
-  everyFault,
+  defaultFaults,
   unreliableNetwork,
   type FaultProfile,
   type Latency,
@@ -63,9 +63,9 @@ export function asStorms<V extends ProtocolTypes>(model: Model<V>): StormProfile
     network: networkOf(model),
     ...(model.time && { clockDrift: speedDrift(model.time) }),
     faults: {
-      ...everyFault,
+      ...defaultFaults,
       ...(model.time && faultsInTime(model)),
-      crashes: mayCrash ? everyFault.crashes : 0,
+      crashes: mayCrash ? defaultFaults.crashes : 0,
       ...(crashes?.nodes && { crashing: crashes.nodes }),
       // A partition or cut loses messages, and the next message on a FIFO link would then overtake the lost one.
       ...(model.network?.kind === "fifo" ? { partitions: 0, cuts: 0 } : {}),

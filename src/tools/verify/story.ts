@@ -9,7 +9,7 @@ import {
   type NodeId,
 } from "../../protocols/core/index.ts";
 import {
-  tell,
+  describeTrace,
   type TraceEvent,
   originOf,
   type Sentence,
@@ -37,7 +37,7 @@ export function sentenceFor<V extends ProtocolTypes>(
   const step = seen.map((one, index) => ({ ...asTraceEvent<V>(one), ...(index === 0 && chose) }));
   const events = [...leadingEvents(action), ...step, ...trailingEvents(action)];
   const trace = { protocol: model.protocol.name, seed: null, names: namesOf(model), events };
-  const narrated = tell(trace, phrases).map(({ text }) => text);
+  const narrated = describeTrace(trace, phrases).map(({ text }) => text);
   const extra = action.kind === "duplicate" ? "A duplicate stays in flight: " : "";
   // The trace of a restart begins with a crash, so that it is narrated as a restart. Skip the sentence for that crash.
   return extra + narrated.slice(action.kind === "restart" ? 1 : 0).join(" ");
@@ -100,12 +100,12 @@ interface States {
 export function runLines(
   story: readonly string[],
   { changes, ending }: States,
-  lap?: Lap,
+  cycle?: Lap,
 ): readonly string[] {
   const indent = " ".repeat(`${story.length}. `.length);
   const margin = (index: number): string =>
-    lap === undefined ? "" : index >= lap.sentence && index < story.length - 1 ? "│  " : "   ";
-  const steps = storyLines(story, lap).flatMap((line, index) =>
+    cycle === undefined ? "" : index >= cycle.sentence && index < story.length - 1 ? "│  " : "   ";
+  const steps = storyLines(story, cycle).flatMap((line, index) =>
     changes[index] ? [line, `${margin(index)}${indent}↳ ${changes[index]}`] : [line],
   );
   return [...steps, ...ending];

@@ -4,7 +4,7 @@ import { contention, nearAndFar } from "../../../src/course/scenarios/index.ts";
 import { leastFastByTrying } from "../../support/fixtures/scenarios/fast-paxos/contention.ts";
 import { formatTrace } from "../../../src/engine/sim/index.ts";
 import { commonMembers } from "../../../src/figures/index.ts";
-import { leastFast } from "../../../src/protocols/fast-paxos/index.ts";
+import { smallestFastQuorum } from "../../../src/protocols/fast-paxos/index.ts";
 
 const [near, far] = [milliseconds(8), milliseconds(10)];
 
@@ -67,11 +67,11 @@ it.each([
   expect(() => contention.run(options)).toThrow(says);
 });
 
-it("leastFast agrees with brute force for every phase 1 quorum size", () => {
+it("smallestFastQuorum agrees with brute force for every phase 1 quorum size", () => {
   for (const count of [3, 4, 5, 6, 7]) {
     for (let phase1 = 1; phase1 <= count; phase1++)
       expect(leastFastByTrying(count, phase1), `${phase1} of ${count}`).toBe(
-        Math.min(count, leastFast(count, phase1)),
+        Math.min(count, smallestFastQuorum(count, phase1)),
       );
   }
 });

@@ -5,7 +5,7 @@ import {
   coordinatorCrash,
   ledger,
   phoneCall,
-  soundBook,
+  defaultBook,
   threeBranches,
   type BookRules,
   type Ledger,
@@ -131,11 +131,11 @@ describe("bankStorm: the ledger under random faults", () => {
     [
       "looks at the balance only, and sets nothing aside",
       {
-        ...soundBook,
+        ...defaultBook,
         prepare(book, order) {
           const isThere = ({ account, amount }: (typeof order.changes)[number]): boolean =>
-            (soundBook.balance(book, account) ?? 0) + amount >= 0;
-          const { book: after } = soundBook.prepare(book, {
+            (defaultBook.balance(book, account) ?? 0) + amount >= 0;
+          const { book: after } = defaultBook.prepare(book, {
             ...order,
             changes: order.changes.filter(({ amount }) => amount > 0),
           });
@@ -147,7 +147,7 @@ describe("bankStorm: the ledger under random faults", () => {
     ],
     [
       "commits when one branch is late",
-      { ...soundBook, decide: (standing) => soundBook.decide(standing) && "commit" },
+      { ...defaultBook, decide: (standing) => defaultBook.decide(standing) && "commit" },
     ],
   ])("exposes a faulty ledger that %s", { timeout: 60_000 }, (_, rules) => {
     expect(seedsUpTo(25).some((seed) => isWrong(bankStorm({ seed, rules })))).toBe(true);
@@ -187,7 +187,7 @@ describe("a transfer that begins after another one was answered", () => {
 const inherited = ["toString", "constructor", "__proto__", "hasOwnProperty"];
 
 describe.each<readonly [string, BookRules]>([
-  ["the bank of the lesson", soundBook],
+  ["the bank of the lesson", defaultBook],
   ["the published solution", solution as unknown as BookRules],
 ])("%s", (_, { opened, balance, prepare }) => {
   it.each(inherited)("does not mistake the inherited property “%s” for an account", (account) => {

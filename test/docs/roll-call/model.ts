@@ -6,7 +6,7 @@ import { rollCall, type RollCall } from "./index.ts";
 export const rollCallFamily = family({
   name: "roll-call",
   title: "A roll call: the chair decides when everybody has answered",
-  knobs: [{ name: "nodes", meaning: "members, the first of them the chair", usual: 3, least: 2, most: 5 }],
+  knobs: [{ name: "nodes", meaning: "members, the first of them the chair", byDefault: 3, min: 2, max: 5 }],
   model: ({ nodes }) => rollCallModel(nodes),
 });
 

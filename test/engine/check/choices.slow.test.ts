@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { asStorms, counterexample, explorerView, verify, walk } from "../../../src/tools/verify/index.ts";
 import { explore, StepFault, type Model } from "../../../src/engine/check/index.ts";
-import { simulate, swarm, tell } from "../../../src/engine/sim/index.ts";
+import { simulate, swarm, describeTrace } from "../../../src/engine/sim/index.ts";
 import { choose, unchanged, type Context, type Protocol } from "../../../src/protocols/core/index.ts";
 
 /** Two-phase commit: a participant may vote as it likes. Node 0 coordinates. */
@@ -94,7 +94,7 @@ describe("`choose` inside a step", () => {
   test("is determined by the seed in the simulator", () => {
     const schedule = [{ at: 0, action: { kind: "request", node: 0, request: "commit" } }] as const;
     const choicesIn = (seed: number): string =>
-      tell(simulate({ protocol: wrong.protocol, nodes: 3, seed, schedule }).trace)
+      describeTrace(simulate({ protocol: wrong.protocol, nodes: 3, seed, schedule }).trace)
         .flatMap(({ text }) => text.match(/chooses \S+/) ?? [])
         .join(" ");
     const seeds = [...Array(20).keys()];

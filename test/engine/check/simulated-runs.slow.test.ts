@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { explore, initialOutcome, type Model } from "../../../src/engine/check/index.ts";
 import { successors } from "../../../src/engine/check/reference/actions.ts";
-import { at, calmNetwork, simulate, type Run } from "../../../src/engine/sim/index.ts";
+import { at, reliableNetwork, simulate, type Run } from "../../../src/engine/sim/index.ts";
 import { sameData, type ScriptAction } from "../../../src/protocols/core/index.ts";
 import { always } from "../../support/always.ts";
 import { draft, modelOf, type Tiny } from "./tiny-protocols.ts";
@@ -51,7 +51,7 @@ test("the model allows every step of a simulated run, and explore reaches its fi
         protocol,
         nodes,
         seed,
-        network: { ...calmNetwork, latency: { kind: "uniform", min: 1, max: 20 }, loss },
+        network: { ...reliableNetwork, latency: { kind: "uniform", min: 1, max: 20 }, loss },
         schedule: [
           ...requests.map(({ node, request }, index) => at(10 * index, { kind: "request", node, request })),
           at(crashAt, { kind: "crash", node: 0 }),

@@ -1,7 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { leaderCrash } from "../../../src/course/scenarios/index.ts";
 import { logRecords, Meter, type MonitoringLens } from "../../../src/engine/monitoring/index.ts";
-import { at, calmNetwork, simulate, unreliableNetwork, type Setup } from "../../../src/engine/sim/index.ts";
+import {
+  at,
+  reliableNetwork,
+  simulate,
+  unreliableNetwork,
+  type Setup,
+} from "../../../src/engine/sim/index.ts";
 import {
   majority,
   nodes,
@@ -71,7 +77,7 @@ function expectTrueLeaders<V extends ProtocolTypes>(
   expect(settled).toBeGreaterThan(500);
 }
 
-describe.each([calmNetwork, unreliableNetwork])(
+describe.each([reliableNetwork, unreliableNetwork])(
   "the leaders that monitoring reports are exactly the actual leaders (%#)",
   (network) => {
     const setup = { nodes: 5, network, schedule: faults };

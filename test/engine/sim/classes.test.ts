@@ -1,6 +1,6 @@
 // The simulator runs a twin beside each node of a class.
 import { expect, test, vi } from "vitest";
-import { calmNetwork, simulate } from "../../../src/engine/sim/index.ts";
+import { reliableNetwork, simulate } from "../../../src/engine/sim/index.ts";
 import { at, choose, milliseconds, Process, protocolOf } from "../../../src/protocols/core/index.ts";
 
 /** The decisions of one node that gets these requests, 20 ms apart. */
@@ -63,7 +63,7 @@ test.each(["fill first", "fill tellFirst", "fill crash restart first"])(
 );
 
 test("on a fifo link, the order of a step's messages matters too", () => {
-  const network = { ...calmNetwork, ordering: "fifo" };
+  const network = { ...reliableNetwork, ordering: "fifo" };
   expect(() => decisionsOf(Queue, "fill tellEach", { network })).toThrow(
     'it next sends {"kind":"item","item":2}',
   );

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { at, calmNetwork, type Latency, type Run } from "../../../src/engine/sim/index.ts";
+import { at, reliableNetwork, type Latency, type Run } from "../../../src/engine/sim/index.ts";
 import { drawLatency, exp, ln } from "../../../src/engine/sim/network.ts";
 import { createRandom, milliseconds, nodes } from "../../../src/protocols/core/index.ts";
 import { always } from "../../support/always.ts";
@@ -69,12 +69,12 @@ describe("a link", () => {
   });
 
   it("does not delay or lose a node's messages to itself", () => {
-    const run = play({ network: { ...calmNetwork, loss: 1 }, schedule: [ask(5, 0, send(0, "note"))] });
+    const run = play({ network: { ...reliableNetwork, loss: 1 }, schedule: [ask(5, 0, send(0, "note"))] });
     expect(eventsOf(run, "deliver")).toEqual(["5 0 deliver"]);
   });
 
   it("loses the given share of messages, and the trace says which", () => {
-    const run = play({ network: { ...calmNetwork, loss: 0.3 }, schedule: hundred });
+    const run = play({ network: { ...reliableNetwork, loss: 0.3 }, schedule: hundred });
     const lost = run.trace.events.filter((event) => event.kind === "drop");
     expect(lost.length).toBeGreaterThan(15);
     expect(lost.length).toBeLessThan(45);
@@ -85,12 +85,12 @@ describe("a link", () => {
   it("uses the settings in `spells` only during their interval", () => {
     const spells = [{ from: 10, to: 20, link: { loss: 1 } }];
     const latency = { kind: "constant", latency: 1 } as const;
-    const run = play({ network: { ...calmNetwork, latency, spells }, schedule: hundred });
+    const run = play({ network: { ...reliableNetwork, latency, spells }, schedule: hundred });
     expect(inputsOf(run, 1)).toEqual([...inOrder.slice(0, 10), ...inOrder.slice(20)]);
   });
 
   it("delivers some messages twice under one id, if it duplicates", () => {
-    const run = play({ network: { ...calmNetwork, duplication: 0.3 }, schedule: hundred });
+    const run = play({ network: { ...reliableNetwork, duplication: 0.3 }, schedule: hundred });
     const ids = run.trace.events.flatMap((event) => (event.kind === "deliver" ? [event.id] : []));
     const twice = ids.length - new Set(ids).size;
     expect(twice).toBeGreaterThan(15);
@@ -98,8 +98,8 @@ describe("a link", () => {
   });
 
   it("reorders messages, or keeps their order if it is FIFO", () => {
-    expect(inputsOf(play({ network: calmNetwork, schedule: hundred }), 1)).not.toEqual(inOrder);
-    const fifo = play({ network: { ...calmNetwork, ordering: "fifo" }, schedule: hundred });
+    expect(inputsOf(play({ network: reliableNetwork, schedule: hundred }), 1)).not.toEqual(inOrder);
+    const fifo = play({ network: { ...reliableNetwork, ordering: "fifo" }, schedule: hundred });
     expect(inputsOf(fifo, 1)).toEqual(inOrder);
   });
 
@@ -107,7 +107,7 @@ describe("a link", () => {
     const run = play({
       nodes: ["Colaba", "Bandra", "Andheri"],
       network: {
-        ...calmNetwork,
+        ...reliableNetwork,
         latency: { kind: "constant", latency: 10 },
         link: (from) => (from === 2 ? { latency: { kind: "constant", latency: 500 } } : undefined),
       },

@@ -2,7 +2,13 @@ import { describe, expect, it } from "vitest";
 import { majority, nodes, type Property, type Script } from "../../../src/protocols/core/index.ts";
 import { agreement } from "../../../src/protocols/properties/index.ts";
 import { singleDecree, type SingleDecree } from "../../../src/protocols/single-decree/index.ts";
-import { play, assertNoViolation, ScriptError, tell, type Run } from "../../../src/engine/sim/index.ts";
+import {
+  play,
+  assertNoViolation,
+  ScriptError,
+  describeTrace,
+  type Run,
+} from "../../../src/engine/sim/index.ts";
 import { puppet, type Puppet } from "./puppet.ts";
 
 const perform = (script: Script<Puppet>, properties: readonly Property<Puppet>[] = []): Run<Puppet> =>
@@ -97,7 +103,7 @@ describe("playing a script", () => {
         },
       ],
     });
-    expect(tell(run.trace)[1]!.text).toMatch(/^Bandra receives .*prepare.* from Andheri/);
+    expect(describeTrace(run.trace)[1]!.text).toMatch(/^Bandra receives .*prepare.* from Andheri/);
   });
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import {
   at,
-  calmNetwork,
+  reliableNetwork,
   PropertyViolation,
   assertNoViolation,
   simulate,
@@ -15,7 +15,9 @@ import { agreement } from "../../../src/protocols/properties/index.ts";
 import { propose, singleDecree, type SingleDecree } from "../../../src/protocols/single-decree/index.ts";
 import { ask, decide, inputsOf, persist, play, send, setTimer, type Puppet } from "./puppet.ts";
 
-const network = (odd: Partial<Network>): Partial<Setup<Puppet>> => ({ network: { ...calmNetwork, ...odd } });
+const network = (odd: Partial<Network>): Partial<Setup<Puppet>> => ({
+  network: { ...reliableNetwork, ...odd },
+});
 
 describe("simulate rejects an invalid setup", () => {
   const refused: readonly (readonly [string, Partial<Setup<Puppet>>])[] = [

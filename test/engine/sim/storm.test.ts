@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import {
   drawStorm,
-  everyFault,
+  defaultFaults,
   randomFaults,
   runStorm,
   shrinkStorm,
@@ -25,7 +25,7 @@ import { play, puppet, type Puppet } from "./puppet.ts";
 import * as fc from "fast-check";
 
 const faultsOf = (seed: number, diskLoss = 0): readonly Scheduled<Puppet>[] =>
-  randomFaults(nodes(5), { ...everyFault, diskLoss }, createRandom(seed));
+  randomFaults(nodes(5), { ...defaultFaults, diskLoss }, createRandom(seed));
 
 const count = (faults: readonly Scheduled<Puppet>[], kind: Action<Puppet>["kind"]): number =>
   faults.filter(({ action }) => action.kind === kind).length;
@@ -42,7 +42,7 @@ describe("a random schedule of faults", () => {
     always(
       fc.property(fc.integer(), (seed) => {
         const faults = faultsOf(seed);
-        expect(Math.max(...faults.map(({ at }) => at))).toBeLessThanOrEqual(everyFault.until);
+        expect(Math.max(...faults.map(({ at }) => at))).toBeLessThanOrEqual(defaultFaults.until);
         const everybody = nodes(5).map((to): Action<Puppet> => ({
           kind: "request",
           node: 0,

@@ -3,10 +3,10 @@ import { bmcStorm } from "../../support/fixtures/scenarios/paxos/fault-run.ts";
 import { bmcTakeover } from "../../support/fixtures/scenarios/paxos/takeover.ts";
 import {
   at,
-  calmNetwork,
+  reliableNetwork,
   decidedAt,
   simulate,
-  tell,
+  describeTrace,
   whoCrashed,
   whoDecided,
   whoSent,
@@ -28,10 +28,10 @@ function story(schedule: readonly Scheduled<V>[] = []): readonly string[] {
     protocol: singleDecree({ quorums: majority(nodes(3)) }),
     nodes: ["Andheri", "Bandra", "Colaba"],
     seed: 1,
-    network: calmNetwork,
+    network: reliableNetwork,
     schedule: [propose(0, "drains"), ...schedule],
   });
-  return tell(trace, singleDecreePhrases).map(({ text }) => text);
+  return describeTrace(trace, singleDecreePhrases).map(({ text }) => text);
 }
 
 describe("tell (narration of a trace)", () => {
@@ -75,13 +75,13 @@ describe("tell (narration of a trace)", () => {
     const { trace } = play({
       nodes: 4,
       network: {
-        ...calmNetwork,
+        ...reliableNetwork,
         latency: { kind: "constant", latency: 10 },
         link: (_, to) => (to === 1 ? { loss: 1 } : undefined),
       },
       schedule: [ask(0, 0, send(1, "hello"), send(2, "hello"), persist("said it"), send(3, "good night"))],
     });
-    const told = tell(trace);
+    const told = describeTrace(trace);
     expect(told.slice(0, 2).map(({ text }) => text)).toMatchInlineSnapshot(`
       [
         "A client asks node 0 for [send (to 1, message “hello”), send (to 2, message “hello”), persist (value “said it”), send (to 3, message “good night”)]; node 0 sends “hello” → node 1, node 2, writes to disk and sends “good night” → node 3.",
@@ -94,13 +94,13 @@ describe("tell (narration of a trace)", () => {
 
   it("counts equal messages to one node", () => {
     const { trace } = play({ schedule: [ask(0, 0, send(1, "hello"), send(1, "hello"))] });
-    expect(tell(trace)[0]!.text).toMatch(/node 0 sends “hello” → node 1 \(twice\)\.$/);
+    expect(describeTrace(trace)[0]!.text).toMatch(/node 0 sends “hello” → node 1 \(twice\)\.$/);
   });
 
   it("covers every send of a randomised fault run exactly once", () => {
     const { trace } = bmcStorm.run({ seed: 7 });
     const sends = trace.events.flatMap(({ kind }, index) => (kind === "send" ? [index] : []));
-    const steps = tell(trace).filter(({ from }) => trace.events[from]!.kind !== "drop");
+    const steps = describeTrace(trace).filter(({ from }) => trace.events[from]!.kind !== "drop");
     expect(trace.events.some(({ kind }) => kind === "drop")).toBe(true);
     for (const index of sends) {
       expect(steps.filter(({ from, to }) => from < index && index < to)).toHaveLength(1);
@@ -109,18 +109,20 @@ describe("tell (narration of a trace)", () => {
 
   it("spells out messages of a protocol that has no phrases", () => {
     const { trace } = play({ schedule: [ask(0, 0, send(1, "hello"))] });
-    expect(tell(trace).map(({ text }) => text)[1]).toBe("node 1 receives “hello” from node 0.");
+    expect(describeTrace(trace).map(({ text }) => text)[1]).toBe("node 1 receives “hello” from node 0.");
   });
 
   it("describes a client's call by its sequence number", () => {
     const message = { kind: "call", sequence: 2, operation: { kind: "write", value: 7 } };
     const events = [{ at: 0, kind: "deliver", node: 0, id: 0, from: 1, message }] as const;
     const trace = { protocol: "store", seed: null, names: ["server", "Bandra"], events };
-    expect(tell(trace)[0]!.text).toMatchInlineSnapshot(
+    expect(describeTrace(trace)[0]!.text).toMatchInlineSnapshot(
       `"server receives call 2: write (value 7) from Bandra."`,
     );
     const other = { ...message, ballot: 1 };
-    expect(tell({ ...trace, events: [{ ...events[0], message: other }] })[0]!.text).toContain("ballot 1");
+    expect(describeTrace({ ...trace, events: [{ ...events[0], message: other }] })[0]!.text).toContain(
+      "ballot 1",
+    );
   });
 
   it("gives the range of events that each sentence covers", () => {
@@ -130,7 +132,7 @@ describe("tell (narration of a trace)", () => {
       seed: 1,
       schedule: [propose(0, "drains")],
     });
-    for (const { from, to, text } of tell(trace)) {
+    for (const { from, to, text } of describeTrace(trace)) {
       const [input, ...effects] = trace.events.slice(from, to);
       expect(["start", "deliver", "request", "timer", "crash", "drop"], text).toContain(input!.kind);
       for (const effect of effects) expect(effect).toMatchObject({ node: (input as { node: number }).node });

@@ -4,7 +4,7 @@ import {
   formatJson,
   meanOf,
   parseJson,
-  sweepHere,
+  runSweep,
 } from "../../../src/experiments/sweeps/index.ts";
 import {
   figureOf,
@@ -34,7 +34,7 @@ const errand = experiment({
     tries: work,
   }),
 });
-const errands = sweepHere(errand);
+const errands = runSweep(errand);
 const figure = sweepLines(errands, { x: "size", y: "took", xScale: "log", title: "Errands" });
 
 describe("sweepLines", () => {
@@ -51,12 +51,12 @@ describe("sweepLines", () => {
     expect(JSON.stringify(figure.layout).replaceAll("<br>", " ")).toContain(
       `no result in ${length / 3} of the ${length} runs`,
     );
-    const complete = sweepLines(sweepHere(errand, { set: { work: [3] } }), { x: "size", y: "took" });
+    const complete = sweepLines(runSweep(errand, { set: { work: [3] } }), { x: "size", y: "took" });
     expect(JSON.stringify(complete.layout)).not.toContain("result");
   });
 
   it("requires a numeric x parameter, but can group by a string", () => {
-    const modes = sweepHere(
+    const modes = runSweep(
       experiment({
         name: "modes",
         question: "Which is faster?",
@@ -87,7 +87,7 @@ describe("sweepLines", () => {
 
   it("keeps the colours of an earlier chart with sameColoursAs", () => {
     const lines = { x: "size", y: "took" } as const;
-    const fewer = sweepHere(errand, { set: { work: [3, 9] } });
+    const fewer = runSweep(errand, { set: { work: [3, 9] } });
     const [, third] = sweepLines(errands, lines).data;
     expect(sweepLines(fewer, { ...lines, sameColoursAs: ["work 1"] }).data[0]).toMatchObject({
       line: { color: (third as { line: { color: string } }).line.color },
@@ -103,7 +103,7 @@ describe("sweepLines", () => {
   });
 
   it("gives one tick to values that are too close for two labels", () => {
-    const close = sweepHere(errand, { set: { size: [1, 113, 114, 130] } });
+    const close = runSweep(errand, { set: { size: [1, 113, 114, 130] } });
     expect(sweepLines(close, { x: "size", y: "took" }).layout.xaxis).toMatchObject({
       tickvals: [1, 113.5, 130],
       ticktext: ["1", "113, 114", "130"],
@@ -152,7 +152,7 @@ describe("sweepLines", () => {
   });
 
   it("lists a single line in the legend if there is also an `expected` curve", () => {
-    const one = sweepHere(errand, { set: { work: [3] } });
+    const one = runSweep(errand, { set: { work: [3] } });
     const expected = { name: "size", at: (size: number) => size };
     const { data } = sweepLines(one, { x: "size", y: "took", expected });
     expect(data).toMatchObject([{ name: one.measures.took.title, showlegend: true }, { name: "size" }]);
@@ -160,7 +160,7 @@ describe("sweepLines", () => {
 
   it("draws a confidence band for a line with many points", () => {
     const size = Array.from({ length: 20 }, (_, nth) => nth + 1);
-    const { data } = sweepLines(sweepHere(errand, { set: { size, work: [3] } }), { x: "size", y: "took" });
+    const { data } = sweepLines(runSweep(errand, { set: { size, work: [3] } }), { x: "size", y: "took" });
     expect(data).toMatchObject([{ fill: "toself" }, { mode: "lines" }]);
   });
 });
@@ -216,18 +216,18 @@ describe("figureOf", () => {
   });
 
   it("falls back to the parameter that varies", () => {
-    const { title, data } = figureOf(sweepHere(errand, { seeds: 3, set: { size: [2] } }));
+    const { title, data } = figureOf(runSweep(errand, { seeds: 3, set: { size: [2] } }));
     expect(title).toBe("time taken by work of");
     expect(data).toMatchObject([{ x: [1, 3, 9], y: [expect.closeTo(1.67), expect.closeTo(5.67), null] }]);
   });
 
   it("plotting throws if no parameter varies, or if the measure is empty or unknown", () => {
     expect(() =>
-      figureOf(sweepHere(errand, { set: { size: [2], work: [3] } })),
+      figureOf(runSweep(errand, { set: { size: [2], work: [3] } })),
     ).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: Cannot plot errands, because no parameter varies. Give one at least two values with \`set\` or --set.]`,
     );
-    expect(() => sweepLines(sweepHere(errand, { set: { work: [9] } }), { x: "size", y: "took" })).toThrow(
+    expect(() => sweepLines(runSweep(errand, { set: { work: [9] } }), { x: "size", y: "took" })).toThrow(
       "no run of errands has measured took",
     );
     // @ts-expect-error there is no such measure

@@ -5,7 +5,7 @@ import {
   experiment,
   mergeShards,
   seedsNeeded,
-  sweepHere,
+  runSweep,
   type Estimate,
 } from "../../../src/experiments/sweeps/index.ts";
 import {
@@ -36,7 +36,7 @@ const designs = experiment({
   },
 });
 
-const sweep = sweepHere(designs);
+const sweep = runSweep(designs);
 
 describe("paired comparison", () => {
   it("compareDesigns detects a difference even where the designs' own intervals overlap", () => {
@@ -55,13 +55,13 @@ describe("paired comparison", () => {
   });
 
   it("compareSweeps pairs the runs that two sweeps share, and rejects unrelated sweeps", () => {
-    const earlier = sweepHere(designs, { set: { load: [2] }, seeds: 10 });
+    const earlier = runSweep(designs, { set: { load: [2] }, seeds: 10 });
     const [comparison, ...others] = compareSweeps(earlier, sweep).filter(
       ({ parameters }) => parameters.design === "slow",
     );
     expect(others).toEqual([]);
     expect(comparison!.measures.time).toMatchObject({ pairs: 10, difference: { value: 0, low: 0, high: 0 } });
-    const none = sweepHere(designs, { firstSeed: 100, seeds: 2 });
+    const none = runSweep(designs, { firstSeed: 100, seeds: 2 });
     expect(() => compareSweeps(none, sweep)).toThrow("no run in common");
     expect(() => compareSweeps({ ...earlier, experiment: "other" }, sweep)).toThrow(
       "from the experiment other",
@@ -139,13 +139,13 @@ describe("seedsNeeded", () => {
     const counts: number[] = [];
     const hits = Array.from({ length: 300 }, () => {
       let count = 30;
-      let rolled = sweepHere(dice(random));
+      let rolled = runSweep(dice(random));
       for (
         let needed = seedsNeeded(rolled, precision);
         needed > count;
         needed = seedsNeeded(rolled, precision)
       ) {
-        const more = sweepHere(dice(random), { firstSeed: count + 1, seeds: needed - count });
+        const more = runSweep(dice(random), { firstSeed: count + 1, seeds: needed - count });
         rolled = mergeShards([rolled, more].map((sweep) => ({ name: "dice", sweep }))) as typeof rolled;
         count = needed;
       }
@@ -165,7 +165,7 @@ describe("seedsNeeded", () => {
       ...dice(createRandom(1)),
       run: (_: object, seed: number) => ({ eyes: seed % 2 === 0 ? 1 : -1 }),
     };
-    expect(seedsNeeded(sweepHere(zero), precision)).toBe(Infinity);
+    expect(seedsNeeded(runSweep(zero), precision)).toBe(Infinity);
   });
 });
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { createRandom } from "../../../src/protocols/core/index.ts";
-import { crossing, experiment, fastOrClassic, sweepHere } from "../../../src/experiments/sweeps/index.ts";
+import { crossing, experiment, fastOrClassic, runSweep } from "../../../src/experiments/sweeps/index.ts";
 
 const about = {
   name: "lines",
@@ -24,7 +24,7 @@ const options = { x: "x", y: "height", by: "line", between: { first: "falling", 
 
 describe("crossing", () => {
   it("interpolates between grid points, pairing runs by seed", () => {
-    const found = crossing(sweepHere(lines), options);
+    const found = crossing(runSweep(lines), options);
     // The dice that all share, a hundred metres up or down, make no difference.
     expect(found?.at).toBeCloseTo(7.5, 0);
     expect(found!.low).toBeLessThan(found!.at);
@@ -33,13 +33,13 @@ describe("crossing", () => {
   });
 
   it("does not depend on the order of the two lines", () => {
-    const sweep = sweepHere(lines);
+    const sweep = runSweep(lines);
     const turned = crossing(sweep, { ...options, between: { first: "level", second: "falling" } });
     expect(turned?.at).toBeCloseTo(crossing(sweep, options)!.at);
   });
 
   it("returns null if the lines do not cross", () => {
-    expect(crossing(sweepHere(lines, { set: { x: [0, 5] } }), options)).toBeNull();
+    expect(crossing(runSweep(lines, { set: { x: [0, 5] } }), options)).toBeNull();
   });
 });
 
@@ -52,7 +52,7 @@ describe("crossing, for lines that touch or cross repeatedly", () => {
       seeds: 2,
       run: ({ line, x }) => ({ height: line === "first" ? heights[x - 1]! : 0 }),
     });
-    return crossing(sweepHere(shapes), { ...options, between });
+    return crossing(runSweep(shapes), { ...options, between });
   };
 
   it("returns null if the lines only touch or coincide", () => {
@@ -80,7 +80,7 @@ describe("crossing, for lines that touch or cross repeatedly", () => {
       run: ({ line, x }, seed) => ({ height: createRandom(seed, `${line} ${x}`).unit() }),
     });
     const crossings = Array.from({ length: 100 }, (_, nth) =>
-      crossing(sweepHere(same, { firstSeed: 1 + 20 * nth }), { ...options, between }),
+      crossing(runSweep(same, { firstSeed: 1 + 20 * nth }), { ...options, between }),
     );
     expect(crossings.filter((one) => one !== null).length).toBeLessThan(3);
   });
@@ -88,7 +88,7 @@ describe("crossing, for lines that touch or cross repeatedly", () => {
 
 describe("fast-or-classic", () => {
   it("has coordinated recovery slower than Paxos while half of the fast rounds collide, and faster later", () => {
-    const sweep = sweepHere(fastOrClassic, {
+    const sweep = runSweep(fastOrClassic, {
       set: { protocol: ["classic", "fast, coordinated recovery"], gap: [0.5, 8] },
       seeds: 150,
     });

@@ -6,7 +6,7 @@ import {
   formatJson,
   mergeShards,
   parseJson,
-  sweepHere,
+  runSweep,
   type NamedSweep,
 } from "../../../src/experiments/sweeps/index.ts";
 import { parseCsv } from "../../support/fixtures/experiments/parse-csv.ts";
@@ -33,7 +33,7 @@ describe("sweep result files", () => {
   it("JSON and CSV round-trip exactly, including strings with special characters", () => {
     always(
       fc.property(numbers, (numbers) => {
-        const sweep = sweepHere(experimentReturning(numbers));
+        const sweep = runSweep(experimentReturning(numbers));
         const text = formatJson(sweep);
         expect(parseJson(text)).toEqual(sweep);
         expect(formatJson(parseJson(text))).toBe(text);
@@ -45,7 +45,7 @@ describe("sweep result files", () => {
 
   it("formatCsv writes a row per run, with an empty cell for a null measure", () => {
     const csv = formatCsv(
-      sweepHere(coin, { set: { chance: [0.01], patience: [3], thrower: ["left, hand"] }, seeds: 1 }),
+      runSweep(coin, { set: { chance: [0.01], patience: [3], thrower: ["left, hand"] }, seeds: 1 }),
     );
     const [header, row] = csv.split("\n");
     expect(header).toBe("chance,patience,thrower,fair,seed,throws,luck,error");
@@ -53,7 +53,7 @@ describe("sweep result files", () => {
   });
 
   it("formatCsv can add units to the header, and parseCsv still reads it", () => {
-    const sweep = sweepHere(coin, { seeds: 1 });
+    const sweep = runSweep(coin, { seeds: 1 });
     const csv = formatCsv(sweep, true);
     expect(csv).toMatch(/^chance,patience,thrower,fair,seed,throws \(throws\),luck,error\n/);
     expect(parseCsv(csv, coin)).toEqual(sweep.runs);
@@ -70,7 +70,7 @@ describe("sweep result files", () => {
 
   it("parseCsv rejects a missing column or a malformed number", () => {
     expect(() => parseCsv("seed\n1\n", coin)).toThrow("The CSV header has no column chance");
-    const csv = formatCsv(sweepHere(coin, { seeds: 1 }));
+    const csv = formatCsv(runSweep(coin, { seeds: 1 }));
     expect(() => parseCsv(csv.replace("\n0.5,3", "\n0.5,three"), coin)).toThrow(
       /patience in line 2 is not a number: "three"/,
     );
@@ -79,13 +79,13 @@ describe("sweep result files", () => {
 
 const shard = (index: number, options: object = {}, count = 3): NamedSweep => ({
   name: `${index}.json`,
-  sweep: sweepHere(coin, { seeds: 4, ...options, shard: { index, count } }),
+  sweep: runSweep(coin, { seeds: 4, ...options, shard: { index, count } }),
 });
 const [a, b, c] = [shard(0), shard(1), shard(2)];
 
 describe("mergeShards", () => {
   it("reconstructs the whole sweep from shards in any order", () => {
-    const whole = formatJson(sweepHere(coin, { seeds: 4 }));
+    const whole = formatJson(runSweep(coin, { seeds: 4 }));
     expect(formatJson(mergeShards([a, b, c]))).toBe(whole);
     expect(formatJson(mergeShards([c, a, b]))).toBe(whole);
   });
@@ -101,7 +101,7 @@ describe("mergeShards", () => {
     ["different shard counts", [a, b, shard(2, {}, 4)], "0.json is one of 3 shards and 2.json one of 4."],
     [
       "a whole sweep",
-      [a, { name: "all.json", sweep: sweepHere(coin) }],
+      [a, { name: "all.json", sweep: runSweep(coin) }],
       /0\.json and all\.json were run with different seeds/,
     ],
     ["not complete", [a, stopped, c], "1.json is incomplete: 2 of its 11 runs are missing."],
@@ -138,7 +138,7 @@ describe("mergeShards", () => {
   });
 
   it("rejects a single complete sweep", () => {
-    const whole = { name: "all.json", sweep: sweepHere(coin, { seeds: 4 }) };
+    const whole = { name: "all.json", sweep: runSweep(coin, { seeds: 4 }) };
     expect(() => mergeShards([whole])).toThrowErrorMatchingInlineSnapshot(
       `[SweepError: all.json is a complete sweep, not a shard. Leave it out.]`,
     );
@@ -150,19 +150,19 @@ describe("mergeShards", () => {
         ? value
         : Object.fromEntries(Object.entries(value).toSorted(([one], [other]) => (one < other ? -1 : 1)));
     const again = { ...b, sweep: parseJson(JSON.stringify(JSON.parse(formatJson(b.sweep)), sorted)) };
-    expect(mergeShards([a, again, c])).toEqual(sweepHere(coin, { seeds: 4 }));
+    expect(mergeShards([a, again, c])).toEqual(runSweep(coin, { seeds: 4 }));
   });
 });
 
 describe("mergeShards on complete sweeps", () => {
   const whole = (firstSeed: number, seeds: number): NamedSweep => ({
     name: `from-${firstSeed}.json`,
-    sweep: sweepHere(coin, { firstSeed, seeds }),
+    sweep: runSweep(coin, { firstSeed, seeds }),
   });
 
   it("joins adjacent seed ranges into one sweep", () => {
     const merged = mergeShards([whole(4, 2), whole(1, 3)]);
-    expect(formatJson(merged)).toBe(formatJson(sweepHere(coin, { seeds: 5 })));
+    expect(formatJson(merged)).toBe(formatJson(runSweep(coin, { seeds: 5 })));
   });
 
   it.each([
@@ -174,7 +174,7 @@ describe("mergeShards on complete sweeps", () => {
 });
 
 describe("parseJson on an edited result", () => {
-  const written = JSON.parse(formatJson(sweepHere(experimentReturning([1])))) as object;
+  const written = JSON.parse(formatJson(runSweep(experimentReturning([1])))) as object;
   const run = { parameters: { text: "", is: true, factor: 0.1 }, seed: 1 };
 
   it.each([

@@ -9,7 +9,7 @@ import {
   quorumLatency,
   reads,
   reconfiguration,
-  sweepHere,
+  runSweep,
   thrifty,
   wireBytes,
   type PointSummary,
@@ -27,7 +27,7 @@ const ratio = (one: PointSummary, other: PointSummary, measure: string): number 
 
 describe("experiments with an unsaturated leader", () => {
   it("batchSize: doubling the batch doubles the throughput", () => {
-    const [one, two, four] = sweepHere(batchSize, {
+    const [one, two, four] = runSweep(batchSize, {
       seeds: 1,
       set: { batch: [1, 2, 4], message: [5] },
     }).summary;
@@ -37,7 +37,7 @@ describe("experiments with an unsaturated leader", () => {
   });
 
   it("pipelineWindow: doubling the window halves the latency", () => {
-    const [one, two] = sweepHere(pipelineWindow, {
+    const [one, two] = runSweep(pipelineWindow, {
       seeds: 2,
       set: { window: [1, 2], distance: [5] },
     }).summary;
@@ -46,7 +46,7 @@ describe("experiments with an unsaturated leader", () => {
 });
 
 it("batchSize: larger batches raise throughput until the leader is saturated", () => {
-  const { summary } = sweepHere(batchSize, { seeds: 1, set: { batch: [1, 4, 16, 64], message: [20] } });
+  const { summary } = runSweep(batchSize, { seeds: 1, set: { batch: [1, 4, 16, 64], message: [20] } });
   const throughput = summary.map(({ measures }) => measures.throughput.mean!.value);
   expect(throughput[1]).toBeGreaterThan(throughput[0]!);
   expect(throughput[2]).toBeGreaterThan(throughput[1]!);
@@ -56,7 +56,7 @@ it("batchSize: larger batches raise throughput until the leader is saturated", (
 
 it("duel: a leader decides fastest, random backoff decides, and immediate retries livelock", () => {
   const strategies = ["a leader", "dice without cap", "at once"] as const;
-  const { summary } = sweepHere(duel, { seeds: 15, set: { strategy: strategies } });
+  const { summary } = runSweep(duel, { seeds: 15, set: { strategy: strategies } });
   const [led, dice, endless] = summary.map(({ measures }) => measures);
   expect(led!.rounds.most).toBe(1);
   expect(led!.time.mean!.high).toBeLessThan(dice!.time.mean!.low!);
@@ -67,7 +67,7 @@ it("duel: a leader decides fastest, random backoff decides, and immediate retrie
 
 describe("experiments with a leader crash", () => {
   it("leaderCrash: no client is answered until the election timeout expires", () => {
-    const { summary } = sweepHere(leaderCrash, {
+    const { summary } = runSweep(leaderCrash, {
       set: { nodes: [3], patience: [100, 400], heartbeat: [25] },
       seeds: 4,
     });
@@ -81,7 +81,7 @@ describe("experiments with a leader crash", () => {
   });
 
   it("availability: throughput drops, spikes as the backlog clears, then returns to normal", () => {
-    const { summary } = sweepHere(availability, {
+    const { summary } = runSweep(availability, {
       seeds: 3,
       set: { patience: [100], since: [-100, 0, 50, 100, 150, 800] },
     });
@@ -94,7 +94,7 @@ describe("experiments with a leader crash", () => {
 });
 
 it("wireBytes: packing and compression together cut the bytes to under an eighth", () => {
-  const { summary } = sweepHere(wireBytes, {
+  const { summary } = runSweep(wireBytes, {
     seeds: 1,
     set: { compression: ["none", "stream"], encoding: ["MessagePack"] },
   });
@@ -104,7 +104,7 @@ it("wireBytes: packing and compression together cut the bytes to under an eighth
 });
 
 it("reads: each read mode costs the expected number of messages", () => {
-  const { summary } = sweepHere(reads, { seeds: 2 });
+  const { summary } = runSweep(reads, { seeds: 2 });
   const messages = summary.map(({ measures }) => Math.round(measures.messages.mean!.value));
   // Through the log: accept, accepted and chosen, and a follower forwards it first; a question and an answer, to the
   // leader or to all others.
@@ -113,7 +113,7 @@ it("reads: each read mode costs the expected number of messages", () => {
 });
 
 it("thrifty: sending only to a quorum saves more than three messages per command", () => {
-  const { summary } = sweepHere(thrifty, { seeds: 1 });
+  const { summary } = runSweep(thrifty, { seeds: 1 });
   const [all, , quorum, hit] = summary.map(means);
   // Two accepts and two accepteds less, of the commands that have a slot of their own.
   expect(all!["messages"]! - quorum!["messages"]!).toBeGreaterThan(3);
@@ -122,7 +122,7 @@ it("thrifty: sending only to a quorum saves more than three messages per command
 
 it("reconfiguration: each configuration change takes at least a window of slots", () => {
   const window = 8;
-  const { summary } = sweepHere(reconfiguration, { seeds: 1, set: { crashes: [0], window: [window] } });
+  const { summary } = runSweep(reconfiguration, { seeds: 1, set: { crashes: [0], window: [window] } });
   const [direct, joint, single] = summary.map(({ measures }) => measures.slots.mean!.value);
   expect(direct).toBeGreaterThan(window);
   expect(joint).toBeGreaterThan(2 * window);
@@ -131,14 +131,14 @@ it("reconfiguration: each configuration change takes at least a window of slots"
 });
 
 it("alarms: with five nodes, the 60 % rule misses a quorum at risk and reports its loss late", () => {
-  const [share, distance] = sweepHere(alarms, { seeds: 2, set: { nodes: [5] } }).summary.map(means);
+  const [share, distance] = runSweep(alarms, { seeds: 2, set: { nodes: [5] } }).summary.map(means);
   expect(share).toMatchObject({ falseAlarms: 0, missed: 100 });
   expect(distance).toMatchObject({ falseAlarms: 0, missed: 0 });
   expect(share!["delay"]! - distance!["delay"]!).toBeGreaterThan(400);
 });
 
 it("quorumLatency: a smaller phase 2 quorum speeds up phase 2 and slows down phase 1", () => {
-  const { summary } = sweepHere(quorumLatency, { set: { phase2: [2, 4], jitter: [20] }, seeds: 60 });
+  const { summary } = runSweep(quorumLatency, { set: { phase2: [2, 4], jitter: [20] }, seeds: 60 });
   const [few, many] = summary.map(({ measures }) => measures);
   expect(few!.phase2Time.median!.high).toBeLessThan(many!.phase2Time.median!.low!);
   expect(few!.phase1.median!.low).toBeGreaterThan(many!.phase1.median!.high!);

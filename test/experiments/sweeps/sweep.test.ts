@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import {
   experiment,
   planSweep,
-  sweepHere,
+  runSweep,
   sweepStepwise,
   type Experiment,
   type SweepOptions,
@@ -74,9 +74,9 @@ describe("planSweep validation", () => {
 });
 
 describe("an in-process sweep", () => {
-  const sweep = sweepHere(coin, { set: { thrower: ["left, hand"] }, seeds: 40 });
+  const sweep = runSweep(coin, { set: { thrower: ["left, hand"] }, seeds: 40 });
 
-  it("sweepHere summarises each point and counts absent measurements", () => {
+  it("runSweep summarises each point and counts absent measurements", () => {
     expect(sweep.missing).toBe(0);
     expect(sweep.runs).toHaveLength(160);
     for (const { parameters, runs, failed, measures } of sweep.summary) {
@@ -98,7 +98,7 @@ describe("an in-process sweep", () => {
   });
 });
 
-describe("sweepHere with a failing run", () => {
+describe("runSweep with a failing run", () => {
   const broken = (run: (seed: number) => unknown): Experiment =>
     experiment({
       name: "broken",
@@ -110,7 +110,7 @@ describe("sweepHere with a failing run", () => {
     });
 
   it("records the exception and summarises the other runs", () => {
-    const { runs, summary } = sweepHere(
+    const { runs, summary } = runSweep(
       broken((seed) => {
         if (seed === 2) throw new RangeError("no quorum");
         return { gap: seed };
@@ -130,6 +130,6 @@ describe("sweepHere with a failing run", () => {
     [{ gop: 3 }, "The run measured gap as undefined, which is neither a finite number nor null."],
     [undefined, "The run measured gap as undefined, which is neither a finite number nor null."],
   ])("records an error for the invalid measurement %j", (measured, error) => {
-    expect(sweepHere(broken(() => measured)).runs[0]).toEqual({ parameters: {}, seed: 1, error });
+    expect(runSweep(broken(() => measured)).runs[0]).toEqual({ parameters: {}, seed: 1, error });
   });
 });

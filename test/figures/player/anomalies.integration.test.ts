@@ -5,7 +5,7 @@ import {
   type Playback,
 } from "../../../src/figures/player/index.ts";
 import { tellWithAnomalies } from "../../../src/tools/verify/index.ts";
-import { tell, type Trace } from "../../../src/engine/sim/index.ts";
+import { describeTrace, type Trace } from "../../../src/engine/sim/index.ts";
 
 const message = { kind: "vote", term: 1 };
 const send = (id: number) => ({ at: 0, node: 0, kind: "send", id, to: 1, message }) as const;
@@ -52,6 +52,6 @@ test.each([
   ["the answer that the log matches", "B receives from A the answer that the log matches."],
   ["A’s vote", "B receives A’s vote."],
   ["C’s vote", "B receives C’s vote from A."],
-])("`tell` mentions the sender of %s once, in the main clause", (letter, expected) => {
-  expect(tell(arrivingAfter([]), { letter: () => letter }).at(-1)!.text).toBe(expected);
+])("`describeTrace` mentions the sender of %s once, in the main clause", (letter, expected) => {
+  expect(describeTrace(arrivingAfter([]), { letter: () => letter }).at(-1)!.text).toBe(expected);
 });

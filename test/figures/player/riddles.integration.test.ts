@@ -6,13 +6,13 @@ import {
   strangeEvening,
   twoReports,
   unnamedEvening,
-  type UnnamedEvening,
+  type UnnamedRun,
 } from "../../../src/course/scenarios/index.ts";
 import { originOf } from "../../../src/engine/sim/index.ts";
 import { acceptorRole, proposerRole } from "../../../src/protocols/single-decree/index.ts";
 
 /** Each step at which the learner is told "Yes", by its number. All others are told "No". */
-function verdicts({ run, right }: UnnamedEvening): readonly (readonly [number, string])[] {
+function verdicts({ run, right }: UnnamedRun): readonly (readonly [number, string])[] {
   const { situations } = playbackOf(run.trace, { title: "?", diagnose: right });
   return situations.flatMap(({ moves: [move] }, before) =>
     move?.mistake === undefined ? [] : [[before + 1, move.mistake] as const],

@@ -1,5 +1,5 @@
 import { MultiPaxos } from "../../../src/course/listings/log-program.ts";
-import { command, LogCluster, timeout } from "../../../src/course/listings/log-runs.ts";
+import { command, LogRehearsal, timeout } from "../../../src/course/listings/log-runs.ts";
 import { wardLogPicture } from "../../../src/course/scenarios/multi-paxos/ledger-phrases.ts";
 import {
   clientRequest,
@@ -27,7 +27,7 @@ import { brokenRulesIn } from "./runs.ts";
 export const [bandra, kurla, andheri, dadar, colaba] = [0, 1, 2, 3, 4];
 
 /** Five nodes, between which a message stays in flight until a test delivers it. */
-export class Committee extends LogCluster {
+export class Committee extends LogRehearsal {
   readonly #Class: typeof MultiPaxos;
 
   constructor(Class = MultiPaxos) {

@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { describe, expect, it } from "vitest";
-import { at, calmNetwork, simulate, type Trace } from "../../../src/engine/sim/index.ts";
+import { at, reliableNetwork, simulate, type Trace } from "../../../src/engine/sim/index.ts";
 import { voteSheet, type VoteSheetOptions } from "../../../src/figures/index.ts";
 import {
   milliseconds,
@@ -47,7 +47,7 @@ const { trace } = simulate({
   protocol: protocolOf(Rounds, 3),
   nodes: ["A", "B", "C"],
   seed: 1,
-  network: calmNetwork,
+  network: reliableNetwork,
   schedule: [
     at(milliseconds(1), { kind: "request", node: 1, request: { kind: "propose", value: "x" } }),
     at(milliseconds(200), { kind: "request", node: 2, request: { kind: "propose", value: "y" } }),

@@ -1,13 +1,13 @@
 import { variationsOf } from "../../../src/judge/core/exercise.ts";
-import { soundBook } from "../../../src/course/systems/ledger/book.ts";
+import { defaultBook } from "../../../src/course/systems/ledger/book.ts";
 import type { Memory } from "../../../src/judge/exercises/ledger/mutants.ts";
 
 const nobodys = { account: "nobody", amount: 0 };
 
-export const planted = variationsOf(soundBook, {
+export const planted = variationsOf(defaultBook, {
   "remembers only the last 50 outcomes": {
     finish(book, transfer, outcome) {
-      const after = soundBook.finish(book, transfer, outcome) as Memory;
+      const after = defaultBook.finish(book, transfer, outcome) as Memory;
       const { ended = [] } = book as { readonly ended?: readonly number[] };
       const last = [...ended, transfer].slice(-50);
       const outcomes = Object.entries(after.outcomes).filter(([known]) => last.includes(Number(known)));
@@ -15,7 +15,7 @@ export const planted = variationsOf(soundBook, {
     },
   },
   "considers only the first eight votes": {
-    decide: (standing) => soundBook.decide({ ...standing, votes: standing.votes.slice(0, 8) }),
+    decide: (standing) => defaultBook.decide({ ...standing, votes: standing.votes.slice(0, 8) }),
   },
   "checks reservations only for the first change of an order": {
     prepare(book, order) {
@@ -23,17 +23,17 @@ export const planted = variationsOf(soundBook, {
       const { transfer, changes } = order;
       const [first, ...others] = changes;
       const isPossible =
-        soundBook.prepare(book, { transfer, changes: first === undefined ? [] : [first] }).vote === "yes" &&
-        soundBook.prepare({ ...rest, prepared: {} }, { transfer, changes: others }).vote === "yes";
+        defaultBook.prepare(book, { transfer, changes: first === undefined ? [] : [first] }).vote === "yes" &&
+        defaultBook.prepare({ ...rest, prepared: {} }, { transfer, changes: others }).vote === "yes";
       if (!isPossible || transfer in prepared || transfer in rest.outcomes)
-        return soundBook.prepare(book, isPossible ? order : { transfer, changes: [nobodys] });
+        return defaultBook.prepare(book, isPossible ? order : { transfer, changes: [nobodys] });
       return { book: { ...rest, prepared: { ...prepared, [transfer]: changes } }, vote: "yes" };
     },
   },
   "applies only the last of several changes to one account": {
     finish(book, transfer, outcome) {
       const { balances, prepared } = book as Memory;
-      const after = soundBook.finish(book, transfer, outcome) as Memory;
+      const after = defaultBook.finish(book, transfer, outcome) as Memory;
       if (outcome === "abort" || after === book) return after;
       const changed = (prepared[transfer] ?? []).map(
         ({ account, amount }) => [account, balances[account]! + amount] as const,
@@ -43,16 +43,16 @@ export const planted = variationsOf(soundBook, {
   },
 });
 
-export const contrived = variationsOf(soundBook, {
+export const contrived = variationsOf(defaultBook, {
   "refuses an empty order": {
     prepare: (book, order) =>
-      order.changes.length === 0 ? { book, vote: "no" } : soundBook.prepare(book, order),
+      order.changes.length === 0 ? { book, vote: "no" } : defaultBook.prepare(book, order),
   },
   "needs yes votes from at least two branches": {
     decide: (standing) => {
       const { decided, votes, isLate } = standing;
       const isAlone = decided === null && !isLate && votes.length === 1 && votes[0] === "yes";
-      return isAlone ? null : soundBook.decide(standing);
+      return isAlone ? null : defaultBook.decide(standing);
     },
   },
 });

@@ -1,4 +1,9 @@
-import { soundBook, type Change, type Order, type Outcome } from "../../../src/course/systems/ledger/book.ts";
+import {
+  defaultBook,
+  type Change,
+  type Order,
+  type Outcome,
+} from "../../../src/course/systems/ledger/book.ts";
 import { variationsOf } from "../../../src/judge/core/exercise.ts";
 import type { LedgerModule } from "../../../src/judge/exercises/ledger/mutants.ts";
 
@@ -112,12 +117,12 @@ const purse: Partial<LedgerModule> = {
 };
 
 /** Correct solutions that differ from the reference. */
-export const variants = variationsOf(soundBook, {
+export const variants = variationsOf(defaultBook, {
   "keeps a journal, and works everything out from it": journal,
   "withdraws when it prepares, refunds after an abort, and votes yes on finished transfers": purse,
   "counts the prepares in its book": {
     prepare(book, order) {
-      const { book: after, vote } = soundBook.prepare(book, order);
+      const { book: after, vote } = defaultBook.prepare(book, order);
       const { asked = 0 } = book as { readonly asked?: number };
       return { book: { ...(after as object), asked: asked + 1 }, vote };
     },
@@ -135,9 +140,9 @@ export const variants = variationsOf(soundBook, {
       const sums = new Map<string, number>();
       for (const { account, amount } of changes) sums.set(account, (sums.get(account) ?? 0) + amount);
       const summed = [...sums].map(([account, amount]) => ({ account, amount }));
-      const answer = soundBook.prepare(book, { transfer, changes: summed });
+      const answer = defaultBook.prepare(book, { transfer, changes: summed });
       return answer.vote === "no"
-        ? { ...answer, book: soundBook.finish(answer.book, transfer, "abort") }
+        ? { ...answer, book: defaultBook.finish(answer.book, transfer, "abort") }
         : answer;
     },
   },

@@ -43,7 +43,7 @@ const shown = (session: Session): string => screen(session, { columns: 100, rows
 describe("a paxoslab learn session", () => {
   it("checks the file when it is saved", () => {
     const saved = advance({ ...begun, isChecking: false }, { kind: "saved" });
-    expect(saved.wishes).toEqual([{ kind: "check" }]);
+    expect(saved.intents).toEqual([{ kind: "check" }]);
     expect(saved.session.isChecking).toBe(true);
   });
 
@@ -88,14 +88,14 @@ describe("a paxoslab learn session", () => {
   it("asks before a reset, and resets on y but not on n", () => {
     const asked = press(begun, "r");
     expect(shown(asked)).toContain("Start again from the stub?");
-    expect(advance(asked, { kind: "key", key: "y" }).wishes).toEqual([{ kind: "reset" }]);
-    expect(advance(asked, { kind: "key", key: "n" }).wishes).toEqual([]);
+    expect(advance(asked, { kind: "key", key: "y" }).intents).toEqual([{ kind: "reset" }]);
+    expect(advance(asked, { kind: "key", key: "n" }).intents).toEqual([]);
   });
 
   it("shows the solution immediately only after a pass", () => {
-    expect(advance(begun, { kind: "key", key: "s" }).wishes).toEqual([]);
+    expect(advance(begun, { kind: "key", key: "s" }).intents).toEqual([]);
     const able = { ...begun, progress: passed("acceptor") };
-    expect(advance(able, { kind: "key", key: "s" }).wishes).toEqual([{ kind: "read solution" }]);
+    expect(advance(able, { kind: "key", key: "s" }).intents).toEqual([{ kind: "read solution" }]);
   });
 
   it("normalises the line endings of a module's output", () => {
@@ -121,7 +121,7 @@ describe("a paxoslab learn session", () => {
     const listed = press(begun, "l");
     for (const { title } of catalogue) expect(shown(listed)).toContain(title);
     const up = press(listed, "up");
-    expect(advance(up, { kind: "key", key: "enter" }).wishes).toEqual([{ kind: "begin", slug: "quorum" }]);
+    expect(advance(up, { kind: "key", key: "enter" }).intents).toEqual([{ kind: "begin", slug: "quorum" }]);
   });
 
   it("keeps the selected exercise visible in a short terminal", () => {

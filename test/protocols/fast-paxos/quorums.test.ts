@@ -4,7 +4,7 @@ import {
   fastExplicit,
   fastFlexible,
   fastPaxosQuorums,
-  leastFast,
+  smallestFastQuorum,
   explainUnsafeSizes,
 } from "../../../src/protocols/fast-paxos/index.ts";
 
@@ -57,13 +57,16 @@ describe("Fast Paxos quorum sizes", () => {
     { count: 7, least: 6 },
     { count: 8, least: 6 },
     { count: 9, least: 7 },
-  ])("leastFast with majorities of $count is $least: three quarters, rounded up", ({ count, least }) => {
-    const phase1 = majoritySize(count);
-    expect(leastFast(count, phase1)).toBe(least);
-    expect(alwaysMeet(count, { phase1, classic: phase1, fast: least })).toBe(true);
-    expect(alwaysMeet(count, { phase1, classic: phase1, fast: least - 1 })).toBe(false);
-    expect(least).toBe(Math.ceil((3 * count) / 4));
-  });
+  ])(
+    "smallestFastQuorum with majorities of $count is $least: three quarters, rounded up",
+    ({ count, least }) => {
+      const phase1 = majoritySize(count);
+      expect(smallestFastQuorum(count, phase1)).toBe(least);
+      expect(alwaysMeet(count, { phase1, classic: phase1, fast: least })).toBe(true);
+      expect(alwaysMeet(count, { phase1, classic: phase1, fast: least - 1 })).toBe(false);
+      expect(least).toBe(Math.ceil((3 * count) / 4));
+    },
+  );
 
   it("fastFlexible reports which requirement the sizes violate", () => {
     expect(() => fastFlexible(nodes(5), { phase1: 2, classic: 3, fast: 5 })).toThrow(

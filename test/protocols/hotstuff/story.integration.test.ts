@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { Meter } from "../../../src/engine/monitoring/index.ts";
-import { simulate, tell } from "../../../src/engine/sim/index.ts";
+import { simulate, describeTrace } from "../../../src/engine/sim/index.ts";
 import { byzantineGroup } from "../../../src/protocols/byzantine/index.ts";
 import { milliseconds, type Time, at, type Scheduled } from "../../../src/protocols/core/index.ts";
 import {
@@ -36,7 +36,7 @@ function story(schedule: readonly Scheduled<Letters>[]) {
     untilTime: milliseconds(1_000),
     observer: (event) => meter.observe(event),
   });
-  return { texts: tell(trace, hotStuffPhrases).map(({ text }) => text), meter };
+  return { texts: describeTrace(trace, hotStuffPhrases).map(({ text }) => text), meter };
 }
 
 describe("a HotStuff command, from request to reply", () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { simulate, tell, type Run } from "../../../src/engine/sim/index.ts";
+import { simulate, describeTrace, type Run } from "../../../src/engine/sim/index.ts";
 import {
   itemsFrom,
   majority,
@@ -38,7 +38,7 @@ it("multiPaxosPhrases narrate a command from request to reply", () => {
     schedule: [askAt(milliseconds(410), 2, "a")],
     untilTime: milliseconds(420),
   });
-  const story = tell(trace, multiPaxosPhrases).filter(({ at }) => at >= milliseconds(410));
+  const story = describeTrace(trace, multiPaxosPhrases).filter(({ at }) => at >= milliseconds(410));
   expect(story.map(({ text }) => text)).toMatchInlineSnapshot(`
     [
       "A client asks Colaba to execute “a” for client 0; Colaba forwards “a” for client 0 → Bandra.",
@@ -130,7 +130,7 @@ it("multiPaxosPhrases narrate lease reads and quorum reads", () => {
     ],
     untilTime: begin + milliseconds(11),
   });
-  const story = tell(trace, multiPaxosPhrases).filter(
+  const story = describeTrace(trace, multiPaxosPhrases).filter(
     ({ at, text }) => at >= begin && !text.includes("heartbeat"),
   );
   expect(story.map(({ text }) => text)).toMatchInlineSnapshot(`
@@ -171,7 +171,7 @@ function move(memberships: readonly Membership[], letterAt: NodeId, window: numb
 it("multiPaxosPhrases narrate adding a member", () => {
   const { trace } = move(directly([0, 1, 2, 3]), 0, 1);
   const [begin, end] = [milliseconds(500), milliseconds(510)];
-  const story = tell(trace, multiPaxosPhrases).filter(({ at }) => at >= begin && at <= end);
+  const story = describeTrace(trace, multiPaxosPhrases).filter(({ at }) => at >= begin && at <= end);
   expect(story.map(({ text }) => text)).toMatchInlineSnapshot(`
     [
       "A client asks Andheri for configuration 1, {Andheri, Bandra, Colaba, Dadar}; Andheri forwards the request for configuration 1, {Andheri, Bandra, Colaba, Dadar} → Colaba.",

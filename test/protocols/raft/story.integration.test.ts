@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { simulate, tell } from "../../../src/engine/sim/index.ts";
+import { simulate, describeTrace } from "../../../src/engine/sim/index.ts";
 import { milliseconds, nodes, seconds, at, type Scheduled } from "../../../src/protocols/core/index.ts";
 import { lastIndex, raftPhrases } from "../../../src/protocols/raft/index.ts";
 import { askAt } from "../letters.ts";
@@ -17,7 +17,7 @@ it("raftPhrases narrate a command from request to reply", () => {
     schedule: [askAt(milliseconds(410), 2, "a")],
     untilTime: milliseconds(420),
   });
-  const story = tell(trace, raftPhrases).filter(({ at }) => at >= milliseconds(410));
+  const story = describeTrace(trace, raftPhrases).filter(({ at }) => at >= milliseconds(410));
   expect(story.map(({ text }) => text)).toMatchInlineSnapshot(`
     [
       "A client asks Colaba to execute “a” for client 0; Colaba forwards “a” for client 0 → Bandra.",

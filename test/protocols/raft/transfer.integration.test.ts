@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import { explore } from "../../../src/engine/check/index.ts";
-import { calmNetwork, simulate, type Run } from "../../../src/engine/sim/index.ts";
+import { reliableNetwork, simulate, type Run } from "../../../src/engine/sim/index.ts";
 import { milliseconds, type Protocol, type Model, at } from "../../../src/protocols/core/index.ts";
 import { expectHolds } from "../explored.ts";
 import { askAt, clientCommand } from "../letters.ts";
 import { bounded } from "./bounded.ts";
 import { lettersOn, type Letters } from "./letters.ts";
 
-const network = { ...calmNetwork, latency: { kind: "constant", latency: milliseconds(5) } } as const;
+const network = { ...reliableNetwork, latency: { kind: "constant", latency: milliseconds(5) } } as const;
 
 /** Three servers. From 600 ms on, a client asks one of them every 10 ms. At 700 ms the leader shall change. */
 function runWith(change: "transfer" | "crash" | "none", to: number | "nobody" = "nobody"): Run<Letters> {

@@ -207,10 +207,10 @@ describe("settings of a model", () => {
     (_, family) => {
       const settings = resolveSettings(family, {});
       expect(family.subject(settings)).toBeDefined();
-      for (const { name, least, most } of family.knobs) {
-        expect(() => resolveSettings(family, { [name]: least - 1 })).toThrow(SettingError);
-        expect(() => resolveSettings(family, { [name]: most + 1 })).toThrow(SettingError);
-        expect(resolveSettings(family, { [name]: most })[name]).toBe(most);
+      for (const { name, min, max } of family.knobs) {
+        expect(() => resolveSettings(family, { [name]: min - 1 })).toThrow(SettingError);
+        expect(() => resolveSettings(family, { [name]: max + 1 })).toThrow(SettingError);
+        expect(resolveSettings(family, { [name]: max })[name]).toBe(max);
       }
     },
   );

@@ -8,7 +8,7 @@ import {
   playIn,
 } from "../../../src/tools/verify/index.ts";
 import { explore, type Model } from "../../../src/engine/check/index.ts";
-import { tell } from "../../../src/engine/sim/index.ts";
+import { describeTrace } from "../../../src/engine/sim/index.ts";
 
 interface Config {
   readonly epoch: number;
@@ -69,9 +69,9 @@ describe("a message's fields are printed in the order in which the protocol writ
         script: found.script,
       }),
     );
-    expect(tell(playIn(model, stored.script as typeof found.script).trace).map(({ text }) => text)).toEqual(
-      story,
-    );
+    expect(
+      describeTrace(playIn(model, stored.script as typeof found.script).trace).map(({ text }) => text),
+    ).toEqual(story);
   });
 
   it("in exampleRuns", () => {

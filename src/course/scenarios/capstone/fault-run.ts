@@ -178,7 +178,7 @@ export function hasty<V>(acceptor: AcceptorRole<V>): AcceptorRole<V> {
   };
 }
 
-export interface StormyNights {
+export interface FaultRunResults {
   readonly answers: number;
   /** The runs in which the logs disagreed, or an answer contradicted the log. */
   readonly wrong: readonly { readonly seed: number; readonly answers: number; readonly problem: string }[];
@@ -188,7 +188,7 @@ export interface StormyNights {
 export function stormyNights(
   count: number,
   ledger: Pick<Partial<JoinedStormOptions>, "parts" | "joints">,
-): StormyNights {
+): FaultRunResults {
   let answered = 0;
   const wrong: { seed: number; answers: number; problem: string }[] = [];
   for (let seed = 1; seed <= count; seed++) {

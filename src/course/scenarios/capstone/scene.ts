@@ -7,7 +7,12 @@ import {
   nodes,
   type Phrasebook,
 } from "../../../protocols/core/index.ts";
-import { joinedLog, soundJoints, type JoinedLog, type Joints } from "../../../protocols/joined-log/index.ts";
+import {
+  joinedLog,
+  defaultJoints,
+  type JoinedLog,
+  type Joints,
+} from "../../../protocols/joined-log/index.ts";
 import type { Value } from "../../../protocols/multi-paxos/index.ts";
 import { tillRequest, freshAnswers, startingFrom, till, withoutMessages } from "../scene.ts";
 import type { Scene } from "../../../figures/scene/index.ts";
@@ -74,7 +79,7 @@ export function newSlotScene(): Scene<TillLog> {
         choices: {
           "Accept: I have promised nothing in this slot": protocolWith({
             acceptorAt: (memory, slot) => ({
-              ...soundJoints<string>().acceptorAt(memory, slot),
+              ...defaultJoints<string>().acceptorAt(memory, slot),
               promised: null,
             }),
           }),

@@ -7,7 +7,7 @@ import {
   type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { distributionOf, type Distribution, type Meter } from "../../../engine/monitoring/index.ts";
-import { calmNetwork, type NetworkPeriod } from "../../../engine/sim/index.ts";
+import { reliableNetwork, type NetworkPeriod } from "../../../engine/sim/index.ts";
 import {
   crashAndRestart,
   runWithClients,
@@ -84,7 +84,7 @@ export function runTrial<V extends ProtocolTypes>(
   const { run } = runWithClients(system, {
     nodes,
     seed,
-    network: { ...calmNetwork, spells: linkFaults(schedule) },
+    network: { ...reliableNetwork, spells: linkFaults(schedule) },
     endsAt,
     trace: "off",
     story: (clients, meter) => [

@@ -50,20 +50,20 @@ export function refusedProposer(rival: "goes on" | "fails"): Run<V> {
   const quorums = majority(nodes(names.length));
   const proposing = (retry: RetryPolicy): Protocol<V> =>
     singleDecree<string>({ quorums, learners: [bhandup], audience: quorums.acceptors, retry });
-  const patient = proposing({
+  const waiting = proposing({
     patience: () => exactly(seconds(10)),
     backoff: () => exactly(milliseconds(25)),
   });
   const eager = proposing(fixedBackoff({ first: 0 }));
   return simulate<V>({
     protocol: {
-      ...patient,
+      ...waiting,
       step(state: V["state"], input: Input<V>, context: Context): Transition<V> {
         if (context.self === kurla) return eager.step(state, input, context);
         // Drop the nacks from other acceptors, so that Bandra sees only one. A learner who ignores that nack then never retries.
         const isRemoteNack =
           input.kind === "message" && input.message.kind === "nack" && input.from !== bandra;
-        return isRemoteNack ? unchanged(state) : patient.step(state, input, context);
+        return isRemoteNack ? unchanged(state) : waiting.step(state, input, context);
       },
     },
     nodes: names,

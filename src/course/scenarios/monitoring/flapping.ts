@@ -20,7 +20,7 @@ import {
   type Metrics,
   type RuleScore,
 } from "../../../engine/monitoring/index.ts";
-import { calmNetwork } from "../../../engine/sim/index.ts";
+import { reliableNetwork } from "../../../engine/sim/index.ts";
 import { scenario, type Scenario, type SeededOptions } from "../scenario.ts";
 import { counterSystem, runWithClients, type CounterPaxos, type Moment } from "./clients.ts";
 
@@ -81,7 +81,7 @@ export const shrinkingCluster: Scenario<ShrinkingOptions, CounterPaxos, Shrinkin
     const { run, metrics } = runWithClients(system, {
       nodes,
       seed,
-      network: calmNetwork,
+      network: reliableNetwork,
       endsAt: until,
       trace: "full",
       story: (clients, meter) => [
@@ -179,7 +179,7 @@ export const flappingNode: Scenario<FlappingOptions, CounterPaxos, FlappingSumma
     const { run, metrics } = runWithClients(counterSystem({ nodes, isSticky }), {
       nodes,
       seed,
-      network: calmNetwork,
+      network: reliableNetwork,
       endsAt,
       trace,
       story: (clients, meter) => [

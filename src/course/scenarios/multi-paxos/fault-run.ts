@@ -125,7 +125,7 @@ export const forgetsSessions: WardRules = {
   },
 };
 
-export interface BadNight {
+export interface FailedFaultRun {
   /** The seed of the first failing run, or null if every run passed. */
   readonly night: number | null;
   /** What went wrong, in a few words; null if nothing did. */
@@ -147,7 +147,7 @@ export function firstBadNight<Options extends SeededOptions & { readonly rules: 
   storm: Scenario<Options, WardLog, FaultRunSummary>,
   rules: WardRules,
   nights: number,
-): BadNight {
+): FailedFaultRun {
   for (let night = 1; night <= nights; night++) {
     const { run, summary } = storm.run({ seed: night, rules } as Partial<Options>);
     if (run.violation !== null) return { night, problem: run.violation.property };

@@ -23,15 +23,15 @@ import { acceptorWith, carelessAcceptor, silentAcceptor, takesFirstReport } from
 type V = SingleDecree<string>;
 
 /** The names of the three nodes, and the values of the first and second proposer. */
-export interface EveningCast {
+export interface Cast {
   readonly wards: readonly [string, string, string];
   readonly plans: readonly [string, string];
 }
 
-const defaultCast: EveningCast = { wards: ["Bandra", "Kurla", "Andheri"], plans: ["drains", "pumps"] };
+const defaultCast: Cast = { wards: ["Bandra", "Kurla", "Andheri"], plans: ["drains", "pumps"] };
 
 /** A scripted three-node run (an "evening") whose outcome hinges on a single reply. */
-export type Evening = (roles?: Partial<Roles<string>>, cast?: EveningCast) => Run<V>;
+export type ScriptedRun = (roles?: Partial<Roles<string>>, cast?: Cast) => Run<V>;
 
 export interface RunScript {
   readonly schedule: readonly Scheduled<V>[];
@@ -42,7 +42,7 @@ export interface RunScript {
 const quorums = majority(nodes(3));
 
 export const scriptedRun =
-  (story: (cast: EveningCast) => RunScript): Evening =>
+  (story: (cast: Cast) => RunScript): ScriptedRun =>
   (roles = {}, cast = defaultCast) => {
     const { learners, ...setup } = story(cast);
     return simulate<V>({
@@ -152,7 +152,7 @@ export const unaskedVoter = scriptedRun(({ plans }) => {
   };
 });
 
-const buggyRuns: readonly (readonly [Evening, Partial<Roles<string>>])[] = [
+const buggyRuns: readonly (readonly [ScriptedRun, Partial<Roles<string>>])[] = [
   [onlyWitness, { acceptor: silentAcceptor }],
   [lateCall, { acceptor: acceptorWith({ mayAccept: () => true }) }],
   [twoReports, { proposer: takesFirstReport }],
@@ -160,9 +160,9 @@ const buggyRuns: readonly (readonly [Evening, Partial<Roles<string>>])[] = [
 ];
 
 /** Different names and values from those in the lessons, so that learners do not recognise the run. */
-const otherCast: EveningCast = { wards: ["Dadar", "Colaba", "Mulund"], plans: ["lamps", "trees"] };
+const otherCast: Cast = { wards: ["Dadar", "Colaba", "Mulund"], plans: ["lamps", "trees"] };
 
-export interface UnnamedEvening {
+export interface UnnamedRun {
   readonly run: Run<SingleDecree<string>>;
   /** The correct protocol, for comparison. */
   readonly right: Protocol<SingleDecree<string>>;
@@ -174,7 +174,7 @@ export interface UnnamedEvening {
  * @param number - From 1 to 4.
  * @throws RangeError if the number is out of range.
  */
-export function unnamedEvening(number: number): UnnamedEvening {
+export function unnamedEvening(number: number): UnnamedRun {
   const found = buggyRuns[number - 1];
   if (found === undefined)
     throw new RangeError(`The run number must be from 1 to ${buggyRuns.length}; got ${number}.`);

@@ -2,7 +2,7 @@ import { formatBallot, formatData, type Script, type ScriptAction } from "../../
 import type { Tallies } from "../../../protocols/properties/index.ts";
 import { singleDecreePhrases } from "../../../protocols/single-decree/index.ts";
 import { apply, initialOutcome, type SystemState } from "../../../engine/check/index.ts";
-import { play, tell } from "../../../engine/sim/index.ts";
+import { play, describeTrace } from "../../../engine/sim/index.ts";
 import { formatList } from "../../../text/index.ts";
 import { quorums, suspects, type Suspect, type SuspectName, type V } from "./suspects.ts";
 import { formatStep, linesOf, parseStep, StepError, type Step } from "./steps.ts";
@@ -159,7 +159,7 @@ function explainImpossible(step: Step, { model }: Suspect, state: SystemState<V>
 export function replayText(replay: Replay): string {
   const { suspect, script, broken, impossible, next } = replay;
   const { protocol, nodes } = suspects[suspect].model;
-  const narration = tell(play({ protocol, nodes, script }).trace, singleDecreePhrases);
+  const narration = describeTrace(play({ protocol, nodes, script }).trace, singleDecreePhrases);
   return [
     ...narration.map(({ text }, index) => `${String(index + 1).padStart(3)}. ${text}`),
     ...(narration.length === 0 ? ["Nothing has happened yet."] : []),

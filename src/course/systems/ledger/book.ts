@@ -51,7 +51,7 @@ interface DefaultBook {
   readonly outcomes: Readonly<Record<number, Outcome>>;
 }
 
-export const soundBook: BookRules = {
+export const defaultBook: BookRules = {
   opened: (balances): DefaultBook => ({ balances, prepared: {}, outcomes: {} }),
   balance: (book, account) => balanceOf(book as DefaultBook, account),
   prepare: (book, order) => prepare(book as DefaultBook, order),

@@ -12,7 +12,7 @@ export {
   type Book,
   type Standing,
   type BookRules,
-  soundBook,
+  defaultBook,
 } from "./book.ts";
 export { type Transfer } from "./branch.ts";
 export { ledger } from "./node.ts";

@@ -13,7 +13,7 @@ import {
 import { multiPaxos } from "../../../protocols/multi-paxos/index.ts";
 import { decide, send, setTimer } from "../../scenarios/effects.ts";
 import { isGroupTimer, stepOfGroup } from "../shared.ts";
-import { soundBook } from "./book.ts";
+import { defaultBook } from "./book.ts";
 import { branchService, transferOf, type BranchCommand, type BranchResult, type Transfer } from "./branch.ts";
 import type {
   Asked,
@@ -50,11 +50,11 @@ const retryEvery = milliseconds(100);
  * 4.2.1. Where Spanner locks rows, a branch reserves money.
  */
 export function ledger(configuration: LedgerConfiguration): Protocol<Ledger> {
-  const { branches, rules = soundBook } = configuration;
+  const { branches, rules = defaultBook } = configuration;
   const settings: Settings = {
     uncertainty: milliseconds(10),
     commitWait: true,
-    patience: milliseconds(1_000),
+    timeout: milliseconds(1_000),
     ...configuration,
     rules,
     groups: branches.map(({ members, balances }) =>
@@ -209,7 +209,7 @@ function sendOrHandle(
 
 /** At the branch's leader, sends out the unfinished tasks in the log and aborts transfers whose votes are overdue. */
 function sendOpenTasks(before: MemberState, context: StepContext): Result {
-  const { branches, patience: voteTimeout } = context.settings;
+  const { branches, timeout: voteTimeout } = context.settings;
   if (before.group.role.kind !== "leading") {
     return { state: before.sent.length === 0 ? before : { ...before, sent: [] }, effects: [] };
   }

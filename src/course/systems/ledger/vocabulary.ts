@@ -71,7 +71,7 @@ export interface LedgerConfiguration {
   /** Whether answers are held back until the commit timestamp is certainly in the past. Default: true. */
   readonly commitWait?: boolean;
   /** How long a coordinator waits for votes before it aborts. Default: one second. */
-  readonly patience?: Duration;
+  readonly timeout?: Duration;
   /** Replacement rules for two-phase commit, such as a student's or ones with a planted bug. */
   readonly rules?: BookRules;
 }

@@ -6,7 +6,7 @@ import {
   type Protocol,
   type Time,
 } from "../../../protocols/core/index.ts";
-import { calmNetwork, type Network, type Run } from "../../../engine/sim/index.ts";
+import { reliableNetwork, type Network, type Run } from "../../../engine/sim/index.ts";
 import { decide } from "../../scenarios/effects.ts";
 import type { Scenario, SeededOptions } from "../../scenarios/index.ts";
 import { scenario, sentIn } from "../../scenarios/scenario.ts";
@@ -47,7 +47,7 @@ const [operator, looksAgain, looksOnce] = [servers, servers + 1, servers + 2] as
 
 /** The client that re-reads has a slow link, so several changes can happen between its reads. */
 const network: Network = withSlowLinks(
-  calmNetwork,
+  reliableNetwork,
   milliseconds(25),
   (from, to) => from === looksAgain || to === looksAgain,
 );

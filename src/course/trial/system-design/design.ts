@@ -100,7 +100,7 @@ function timingFor(protocol: Design["protocol"], places: readonly Place[], elect
 }
 
 /** The result of a run: what customers observed, and what it cost. */
-export interface Night {
+export interface TrialRun {
   readonly answers: readonly Answer[];
   /** The number of customers who got the same number as another. */
   readonly doubled: number;
@@ -129,19 +129,19 @@ export interface Check {
 }
 
 /** A result that displays itself as three tables: the goals, the costs and the events. */
-export interface ShownNight extends Night {
+export interface ShownTrialRun extends TrialRun {
   readonly checks: readonly Check[];
   readonly isGood: boolean;
 }
 
-export function withReport(businessCase: Case, design: DesignOptions, night: Night): ShownNight {
-  const checks = checksOf(businessCase, design, night);
+export function withReport(businessCase: Case, design: DesignOptions, run: TrialRun): ShownTrialRun {
+  const checks = checksOf(businessCase, design, run);
   const missed = checks
     .filter(({ reached }) => reached === "no")
     .map((check) => `${check.goal} (${check["that night"]})`);
   const isGood = missed.length === 0;
   const verdict = isGood ? "All goals met." : `Failed: ${missed.join("; ")}.`;
-  const { answers, messages, woken, log } = night;
+  const { answers, messages, woken, log } = run;
   const costs = [
     {
       machines: design.places.length,
@@ -153,7 +153,7 @@ export function withReport(businessCase: Case, design: DesignOptions, night: Nig
     "time (s)": Math.round(at / 100_000) / 10,
     event: label,
   }));
-  return withDisplay({ ...night, checks, isGood }, () => {
+  return withDisplay({ ...run, checks, isGood }, () => {
     const goals = checks.map(({ goal, wanted, "that night": measured, reached }) => ({
       goal,
       target: wanted,
@@ -168,8 +168,12 @@ export function withReport(businessCase: Case, design: DesignOptions, night: Nig
   });
 }
 
-function checksOf({ damage, goals, reads }: Case, { places }: DesignOptions, night: Night): readonly Check[] {
-  const { doubled, lost, old, silence, unanswered, write, read } = night;
+function checksOf(
+  { damage, goals, reads }: Case,
+  { places }: DesignOptions,
+  run: TrialRun,
+): readonly Check[] {
+  const { doubled, lost, old, silence, unanswered, write, read } = run;
   const row = (goal: string, limit: number, actual: number, unit = ""): Check => {
     const format = (value: number): string => `${Math.round(value).toLocaleString("en")}${unit}`;
     return {
@@ -180,7 +184,7 @@ function checksOf({ damage, goals, reads }: Case, { places }: DesignOptions, nig
     };
   };
   const ms = (span: Duration): number => span / 1_000;
-  const latencyChecks = (label: string, waits: Night["write"], limit: Duration): readonly Check[] =>
+  const latencyChecks = (label: string, waits: TrialRun["write"], limit: Duration): readonly Check[] =>
     Object.entries(waits).map(([place, wait]) => row(`${label} from ${place}`, ms(limit), ms(wait), " ms"));
   return [
     // If the system keeps running, a lost write's number is issued again and also counts as doubled, so the two are not added.

@@ -21,7 +21,7 @@ import {
   type CaseName,
   type Place,
 } from "./cases.ts";
-import { withReport, withSystem, type DesignOptions, type Night, type ShownNight } from "./design.ts";
+import { withReport, withSystem, type DesignOptions, type TrialRun, type ShownTrialRun } from "./design.ts";
 
 const opensAt = seconds(2);
 const closesAt = seconds(13);
@@ -36,9 +36,9 @@ const repairTime = seconds(2);
  * of initial leader's site and site-wide fault. The first of those runs to miss a goal is returned instead.
  * @throws RangeError if the design is invalid.
  */
-export function playNight(name: CaseName, design: DesignOptions): ShownNight {
+export function playNight(name: CaseName, design: DesignOptions): ShownTrialRun {
   const businessCase: Case = cases[name];
-  const runWith = (faults: Case["blows"], places: readonly Place[]): Night =>
+  const runWith = (faults: Case["blows"], places: readonly Place[]): TrialRun =>
     withSystem(design, (system, read) =>
       play({ ...businessCase, blows: faults }, { ...design, places }, system, read),
     );
@@ -66,7 +66,7 @@ function play<V extends ProtocolTypes>(
   design: DesignOptions,
   system: ComparedSystem<V>,
   read: (client: number) => V["request"],
-): Night {
+): TrialRun {
   const { places, alarm = "none" } = design;
   const customers = new Customers(places, system, read);
   const meter = new Meter(system.lens);
@@ -251,8 +251,8 @@ function networkOf(places: readonly Place[]): Network {
 function reportOf(
   answers: readonly Answer[],
   { writes, reads, customersIn, blows: faults }: Case,
-  rest: Pick<Night, "messages" | "woken" | "log" | "lost">,
-): Night {
+  rest: Pick<TrialRun, "messages" | "woken" | "log" | "lost">,
+): TrialRun {
   const written = answers.filter(({ isWrite }) => isWrite);
   const median = (isWrite: boolean) =>
     Object.fromEntries(

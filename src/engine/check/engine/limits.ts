@@ -13,8 +13,8 @@ export const createCore = ({ help, memory = defaultMemory }: Limits): Core =>
 /** A warning if the search cannot honour these limits. */
 export function limitWarning({ memory = defaultMemory }: Limits): string | undefined {
   if (memory <= maxCoreBytes) return undefined;
-  const most = (maxCoreBytes / 2 ** 20).toLocaleString("en");
-  return `The memory limit cannot be used in full: WebAssembly has 32-bit addresses, so a search stores at most ${most} MB of states, with any number of threads.`;
+  const max = (maxCoreBytes / 2 ** 20).toLocaleString("en");
+  return `The memory limit cannot be used in full: WebAssembly has 32-bit addresses, so a search stores at most ${max} MB of states, with any number of threads.`;
 }
 
 /** An upper bound on the memory needed for states that the helper thread has not stored yet. */

@@ -6,7 +6,7 @@ import {
 } from "../../../protocols/core/index.ts";
 import type { Pending, PendingInput } from "../event-queue.ts";
 import type { Ending } from "../run.ts";
-import type { Cluster, Snapshot } from "../cluster.ts";
+import type { SimulatedCluster, Snapshot } from "../cluster.ts";
 import { explainRepetition, explainShortage, explainStepLimit } from "./explanation.ts";
 import type { Explanation } from "../trace.ts";
 import { findShortage, type Reachability, type Shortage } from "./reachability.ts";
@@ -14,7 +14,7 @@ import { isTooSlow, TrialRun, type TrialTimings, type Timing, type TrialStart } 
 
 /** The parts of a simulation that the guard reads. */
 export interface Progress<V extends ProtocolTypes> {
-  readonly cluster: Cluster<V>;
+  readonly cluster: SimulatedCluster<V>;
   readonly names: readonly string[];
   readonly untilTime: Time;
   /** Null if the setup has no step limit. */
@@ -190,7 +190,7 @@ const idleLimit = {
 
 /** Collects what a trial run starts with. */
 function trialStartOf<V extends ProtocolTypes>(
-  { hosts, now, monitor }: Cluster<V>,
+  { hosts, now, monitor }: SimulatedCluster<V>,
   ahead: {
     readonly pending: readonly Pending<V>[];
     readonly rest: readonly Scheduled<V>[];

@@ -1,6 +1,6 @@
 import { experiment, type Experiment } from "../../sweeps/index.ts";
 import { namesOf, type Model } from "../../../engine/check/index.ts";
-import { calmNetwork, simulate } from "../../../engine/sim/index.ts";
+import { reliableNetwork, simulate } from "../../../engine/sim/index.ts";
 import { seconds, type ProtocolTypes } from "../../../protocols/core/index.ts";
 
 /** The limit on simulated time. Clients without an answer by then are excluded from the mean. */
@@ -31,7 +31,7 @@ export function experimentOn({ protocol, requests = [], ...model }: Model<Protoc
         protocol,
         nodes,
         seed,
-        network: { ...calmNetwork, loss },
+        network: { ...reliableNetwork, loss },
         schedule: first.map((request) => ({ at: 0, action: { kind: "request", ...request } })),
         untilTime: timeLimit,
         trace: "off",

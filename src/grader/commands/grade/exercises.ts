@@ -27,24 +27,24 @@ export async function defaultExercises(
 ): Promise<readonly string[]> {
   const all = catalogue.map(({ slug }) => slug);
   const projects = catalogue.flatMap(({ slug, isProject }) => (isProject ? slug : []));
-  const usual = all.filter((slug) => !projects.includes(slug) || assigns(course, slug));
+  const defaults = all.filter((slug) => !projects.includes(slug) || assigns(course, slug));
   const { submissions } = await findSubmissions(paths, { slugs: all, isSingle });
   const attempted = new Set<string>();
   for (const { parts } of submissions) {
     for (const found of await readParts(parts, projects))
-      if (found.kind === "text" && !usual.includes(found.exercise) && !isOfCourse(found.text))
+      if (found.kind === "text" && !defaults.includes(found.exercise) && !isOfCourse(found.text))
         attempted.add(found.exercise);
   }
-  if (attempted.size === 0) return usual;
+  if (attempted.size === 0) return defaults;
   for (const { parts } of submissions) {
-    if (!(await readParts(parts, usual)).some(({ kind }) => kind === "text")) continue;
+    if (!(await readParts(parts, defaults)).some(({ kind }) => kind === "text")) continue;
     for (const slug of attempted)
       warn(
         `${slug} was submitted but not graded. To grade this project, name it with --exercise, or under "points" in the course file.`,
       );
-    return usual;
+    return defaults;
   }
-  return all.filter((slug) => usual.includes(slug) || attempted.has(slug));
+  return all.filter((slug) => defaults.includes(slug) || attempted.has(slug));
 }
 
 const assigns = (course: Course | null, slug: string): boolean =>

@@ -19,7 +19,7 @@ import { violation, withoutFaults, type Diagnosis, type FailedRun } from "../dia
 import type { PaxosRule } from "../reading.ts";
 import { logActOf, reportsIn } from "./reading.ts";
 
-type Letter<Kind extends LogAct["kind"] = LogAct["kind"]> = Extract<LogAct, { kind: Kind }> & {
+type LogMessage<Kind extends LogAct["kind"] = LogAct["kind"]> = Extract<LogAct, { kind: Kind }> & {
   readonly at: number;
   readonly from: NodeId;
   readonly to: NodeId;
@@ -27,41 +27,41 @@ type Letter<Kind extends LogAct["kind"] = LogAct["kind"]> = Extract<LogAct, { ki
 };
 
 interface Log extends FailedRun {
-  readonly sent: readonly Letter[];
-  readonly received: readonly Letter[];
+  readonly sent: readonly LogMessage[];
+  readonly received: readonly LogMessage[];
   /** Whether leaders answer their own requests without a message. */
   readonly isSilent: boolean;
   readonly isQuorum: (servers: readonly NodeId[]) => boolean;
 }
 
 interface Conflict {
-  readonly chosen: Letter<"propose">;
-  readonly votes: readonly Letter<"vote">[];
-  readonly second: Letter<"propose">;
+  readonly chosen: LogMessage<"propose">;
+  readonly votes: readonly LogMessage<"vote">[];
+  readonly second: LogMessage<"propose">;
 }
 
 interface Culprit {
   /** Unset if the messages allow more than one explanation. */
   readonly rule?: PaxosRule;
-  readonly deed: Letter;
-  readonly earlier: Letter;
+  readonly deed: LogMessage;
+  readonly earlier: LogMessage;
   readonly clause: string;
 }
 
-const only = <Kind extends LogAct["kind"]>(kind: Kind, letters: readonly Letter[]) =>
-  letters.filter((one): one is Letter<Kind> & Letter => one.kind === kind);
+const only = <Kind extends LogAct["kind"]>(kind: Kind, messages: readonly LogMessage[]) =>
+  messages.filter((one): one is LogMessage<Kind> & LogMessage => one.kind === kind);
 
 const compare = (a: Pick<LogAct, "ballot">, b: Pick<LogAct, "ballot">): number =>
   compareSheetBallots(a.ballot, b.ballot);
 
-const proposalText = ({ value, ballot }: Pick<Letter<"propose">, "value" | "ballot">): string =>
+const proposalText = ({ value, ballot }: Pick<LogMessage<"propose">, "value" | "ballot">): string =>
   `${String(value)} at ${defaultLabel(ballot)}`;
 
 /** The work grows with the square of this number. */
 const maxEvents = 20_000;
 
 export function overwrittenSlot(run: FailedRun): Diagnosis | null {
-  const log = run.trace.events.length > maxEvents ? null : readLetters(run);
+  const log = run.trace.events.length > maxEvents ? null : readMessages(run);
   const conflict = log && firstConflict(log);
   if (!conflict) return null;
   const { chosen, votes, second } = conflict;
@@ -86,7 +86,7 @@ export function overwrittenSlot(run: FailedRun): Diagnosis | null {
               : "This server has voted for the first command.",
         },
       ]);
-  const isInPhaseOne = (one: Letter): boolean =>
+  const isInPhaseOne = (one: LogMessage): boolean =>
     (one.kind === "ask" || one.kind === "promise") && compare(one, second) === 0 && one.at < second.at;
   const restarts = run.trace.events.flatMap((event, at) =>
     (event.kind === "crash" || event.kind === "start") &&
@@ -110,8 +110,8 @@ export function overwrittenSlot(run: FailedRun): Diagnosis | null {
   };
 }
 
-function readLetters(run: FailedRun): Log | null {
-  const [sent, received]: [Letter[], Letter[]] = [[], []];
+function readMessages(run: FailedRun): Log | null {
+  const [sent, received]: [LogMessage[], LogMessage[]] = [[], []];
   for (const [at, event] of run.trace.events.entries()) {
     if (event.kind !== "send" && event.kind !== "deliver") continue;
     const { message, node } = event;
@@ -134,9 +134,9 @@ function readLetters(run: FailedRun): Log | null {
 
 function firstConflict(log: Log): Conflict | undefined {
   const [proposals, sentVotes] = [only("propose", log.sent), only("vote", log.sent)];
-  const votesFor = (proposal: Letter<"propose">, votes: readonly Letter<"vote">[]) =>
+  const votesFor = (proposal: LogMessage<"propose">, votes: readonly LogMessage<"vote">[]) =>
     votes.filter((vote) => vote.slot === proposal.slot && compare(vote, proposal) === 0);
-  const isChosen = (proposal: Letter<"propose">): boolean => {
+  const isChosen = (proposal: LogMessage<"propose">): boolean => {
     if (log.isQuorum(votesFor(proposal, sentVotes).map(({ from }) => from))) return true;
     // A leader's silent vote is certain only if the leader has lived to count it.
     const crash = log.trace.events.findIndex(
@@ -195,7 +195,7 @@ function culpritInPhaseOne(conflict: Conflict, log: Log): Culprit {
   const [leader, rule] = [second.from, "value-selection rule"] as const;
   const promises = only("promise", log.sent);
   const own = promises.some(({ from, to }) => from === to) ? [] : [leader];
-  const isEnough = (some: readonly Letter[]): boolean =>
+  const isEnough = (some: readonly LogMessage[]): boolean =>
     log.isQuorum([...own, ...some.map(({ from }) => from)]);
   const heard = only("promise", log.received).filter(
     (one) => one.to === leader && compare(one, second) === 0 && one.at < second.at,
@@ -224,7 +224,7 @@ function culpritInPhaseOne(conflict: Conflict, log: Log): Culprit {
 /** The new leader's quorum contains a server that voted for the chosen command, but has not told the leader so. */
 function silentWitness(
   { chosen, votes, second }: Conflict,
-  counted: readonly Letter<"promise">[],
+  counted: readonly LogMessage<"promise">[],
   log: Log,
 ): Culprit {
   const vote = votes.find(({ from }) => counted.some((one) => one.from === from));
@@ -250,7 +250,7 @@ function silentWitness(
 }
 
 /** Whether the messages of phase 1 have exactly the fields of lesson 05, and the promise lacks a vote that was asked for. */
-function mustReport(promise: Letter<"promise">, chosen: Letter<"propose">, { sent }: Log): boolean {
+function mustReport(promise: LogMessage<"promise">, chosen: LogMessage<"propose">, { sent }: Log): boolean {
   const { slot } = chosen;
   const ask = only("ask", sent).find((one) => compare(one, promise) === 0);
   const has = (message: unknown, fields: string): boolean =>
@@ -288,7 +288,7 @@ function sheetOf({ chosen, second }: Conflict, { rule, deed }: Culprit, log: Log
     },
     { from: slot, to: slot },
   );
-  const columnOf = (act: Letter): number => places.findIndex((place) => compare(place, act) === 0);
+  const columnOf = (act: LogMessage): number => places.findIndex((place) => compare(place, act) === 0);
   const [column, row] = [columnOf(deed), log.acceptors.indexOf(deed.from)];
   // Other red marks could be due to a snapshot, or to a report that the judge cannot read.
   let sheet = withoutFaults(whole);

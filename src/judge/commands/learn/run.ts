@@ -23,7 +23,7 @@ import {
   type Happening,
   type Key,
   type Session,
-  type Wish,
+  type Intent,
 } from "../../study/index.ts";
 import { hintsOf } from "../../study/hints.ts";
 import { withRunPage } from "../../study/failure-files.ts";
@@ -119,7 +119,7 @@ export async function learn(
 /** The signals that end the program. They are handled so that the terminal is restored first. */
 const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
-/** Drives the session, which is a pure state machine: feeds it keys and results, and carries out its effects (`Wish`). */
+/** Drives the session, which is a pure state machine: feeds it keys and results, and carries out its effects (`Intent`). */
 class LearnLoop {
   readonly #exercises: string;
   readonly #hiddenSolutions: readonly string[];
@@ -159,10 +159,10 @@ class LearnLoop {
   }
 
   #dispatch(happening: Happening): void {
-    const { session, wishes } = advance(this.#session, happening);
+    const { session, intents } = advance(this.#session, happening);
     this.#session = scrolledIn(session, process.stdout);
     this.#draw();
-    for (const wish of wishes) this.#start(wish);
+    for (const intent of intents) this.#start(intent);
   }
 
   #draw(): void {
@@ -171,16 +171,16 @@ class LearnLoop {
     process.stdout.write(`\u001B[H${lines.join("\r\n")}\u001B[J`);
   }
 
-  #start(wish: Wish): void {
+  #start(intent: Intent): void {
     // An error here, such as a full disk, ends the program after the terminal is restored.
-    this.#carryOut(wish).catch((error: unknown) => this.#end.reject(error));
+    this.#carryOut(intent).catch((error: unknown) => this.#end.reject(error));
   }
 
-  async #carryOut(wish: Wish): Promise<void> {
+  async #carryOut(intent: Intent): Promise<void> {
     const { slug } = this.#session;
-    switch (wish.kind) {
+    switch (intent.kind) {
       case "begin":
-        return this.#begin(wish.slug);
+        return this.#begin(intent.slug);
       case "check":
         return this.#check();
       case "reset": {
@@ -197,7 +197,7 @@ class LearnLoop {
         return;
       }
       case "note hint":
-        return this.#saveProgress((before) => withHint(before, wish.nth));
+        return this.#saveProgress((before) => withHint(before, intent.nth));
       case "quit":
         this.#end.resolve(exitCode.ok);
     }

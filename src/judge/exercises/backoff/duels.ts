@@ -8,7 +8,7 @@ import {
   type TimerSpan,
 } from "../../../protocols/core/index.ts";
 import { singleDecreePhrases } from "../../../protocols/single-decree/index.ts";
-import { tell } from "../../../engine/sim/index.ts";
+import { describeTrace } from "../../../engine/sim/index.ts";
 import { bmcDuel, type DuelOptions } from "../../../course/scenarios/duels/duel.ts";
 import { competingProposers, phaseDuration } from "../../../course/scenarios/duels/strategies.ts";
 import type { Finding, Judging, Run } from "../../core/exercise.ts";
@@ -63,7 +63,7 @@ function findingOf(
 ): Finding {
   if (judging.isScoreOnly) return { sentence };
   const { trace } = simulated(module, { ...duel, untilTime: milliseconds(150), trace: "full" });
-  const story = tell(trace, singleDecreePhrases).map(({ text }) => text);
+  const story = describeTrace(trace, singleDecreePhrases).map(({ text }) => text);
   const ranges = [1, 2, 3, 10].map((nth) => {
     const { min, max } = clamped(module.backoff({ attempt: nth, ...duel.setting }), duel.setting.cap);
     return `${formatDuration(min)} to ${formatDuration(max)}`;
@@ -107,10 +107,10 @@ export const endsWithConstantLatency: Run<BackoffModule> = (module, _, judging) 
   return null;
 };
 
-const usual = { roundTrip: phaseDuration, cap: 64 * phaseDuration };
+const defaults = { roundTrip: phaseDuration, cap: 64 * phaseDuration };
 
 export const endsOnSlowNetwork: Run<BackoffModule> = (module, _, judging) => {
-  const setting = { ...usual, roundTrip: phaseDuration / 20 };
+  const setting = { ...defaults, roundTrip: phaseDuration / 20 };
   for (const [nth, seed] of seeds(45, judging).entries()) {
     const duel = { setting, seed, proposers: nth < 30 ? 2 : 5, jitter: 0.1, untilTime: seconds(2) };
     if (durationOf(module, duel) < Infinity) continue;
@@ -132,7 +132,7 @@ export function isQuick(kinds: Readonly<Record<string, Partial<DuelOptions>>>): 
   const medians = new Map<string, Duration>();
   return (module, _, judging) => {
     for (const [kind, options] of Object.entries(kinds)) {
-      const duels = seeds(duelsPerMedian, judging).map((seed) => ({ ...options, setting: usual, seed }));
+      const duels = seeds(duelsPerMedian, judging).map((seed) => ({ ...options, setting: defaults, seed }));
       const key = `${judging.corpus} ${kind}`;
       if (!medians.has(key)) {
         const durations = duels.map((duel) => durationOf(reference, duel)).sort((a, b) => a - b);

@@ -1,5 +1,5 @@
 import { sameData } from "../../../protocols/core/index.ts";
-import { soundBatching, type Batching, type Command } from "../../../protocols/leaderless-log/index.ts";
+import { defaultBatching, type Batching, type Command } from "../../../protocols/leaderless-log/index.ts";
 import { naiveBatching } from "../../../course/scenarios/throughput/naive-batching.ts";
 import { variationsOf, inPlaceOf } from "../../core/exercise.ts";
 import { type Batch, type BatcherModule, type BatchingInput } from "./port.ts";
@@ -12,7 +12,7 @@ const adapted = ({ nextBatch, requeue }: Batching): BatcherModule => ({
   requeue: (queue, mine, chosen) => requeue(queue, libraryBatch(mine), libraryBatch(chosen)),
 });
 
-export const reference = adapted(soundBatching);
+export const reference = adapted(defaultBatching);
 
 /** Builds a solution that calls `afterLoss` when its batch has lost the slot, and is correct when its batch has won. */
 export const losing = (afterLoss: BatcherModule["requeue"]): Partial<BatcherModule> => ({

@@ -1,9 +1,9 @@
 import { emptyArray, endOf, itemAt, itemsFrom, withItem } from "../../../protocols/core/index.ts";
-import { soundJoints } from "../../../protocols/joined-log/index.ts";
+import { defaultJoints } from "../../../protocols/joined-log/index.ts";
 import { variationsOf, inPlaceOf } from "../../core/exercise.ts";
 import type { CapstoneModule } from "./port.ts";
 
-export const reference: CapstoneModule = soundJoints<string>();
+export const reference: CapstoneModule = defaultJoints<string>();
 
 /** Planted bugs, the most common ones first. */
 export const mutants = variationsOf(reference, {

@@ -35,7 +35,7 @@ const lastOf = (log: readonly Entry[]): LastEntry => ({
   lastLogTerm: log.at(-1)?.term ?? 0,
 });
 
-export class Cluster {
+export class RaftCluster {
   readonly #module: CommitRuleModule;
   readonly #trial: Trial;
   readonly #word: string;

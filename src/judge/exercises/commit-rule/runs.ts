@@ -6,11 +6,11 @@ import { allOf, generated, ifSuspect } from "../../core/generated.ts";
 import { valueLabels } from "../../core/labels.ts";
 import type { Trial } from "../../core/trial.ts";
 import { termsText } from "./appending.ts";
-import { changes, Cluster, type Members } from "./cluster.ts";
+import { changes, RaftCluster, type Members } from "./cluster.ts";
 import { everyRun } from "./model.ts";
 import type { CommitRuleModule } from "./reference.ts";
 
-type Start = (logs: readonly (readonly number[])[], members?: Members) => Cluster;
+type Start = (logs: readonly (readonly number[])[], members?: Members) => RaftCluster;
 type Script = (start: Start, trial: Trial) => void;
 
 function runs(
@@ -25,7 +25,7 @@ function runs(
     count,
     faults: { mayCommitUpTo: "safety", grantsVote: "safety", onAppendEntries: "safety" },
     play: (module, script, trial, [word]) =>
-      script((logs, members) => new Cluster(module, trial, word!, logs, members), trial),
+      script((logs, members) => new RaftCluster(module, trial, word!, logs, members), trial),
   })("safety");
 }
 
@@ -41,7 +41,7 @@ function checkProgress(trial: Trial, holds: boolean, sentence: string, expected:
   return trial.check("safety", holds, () => ({ sentence, expected, why }));
 }
 
-function elects(cluster: Cluster, id: number, voters: readonly number[], trial: Trial): boolean {
+function elects(cluster: RaftCluster, id: number, voters: readonly number[], trial: Trial): boolean {
   const sentence = `Server ${id} is not elected, although a majority has logs that are not ahead of its own.`;
   return checkProgress(trial, cluster.elect(id, voters), sentence, `server ${id} wins the election`);
 }
@@ -104,7 +104,7 @@ const pairsOf = (servers: readonly number[]): readonly (readonly number[])[] =>
 
 /** Runs in which a leader in the joint configuration reaches only two other servers. */
 function changeRuns(members: Members): readonly Script[] {
-  const begin = (start: Start, receivers: readonly number[]): Cluster => {
+  const begin = (start: Start, receivers: readonly number[]): RaftCluster => {
     const cluster = start(alike(5), members);
     cluster.elect(0, [1, 2]);
     cluster.write(0, changes.joint);

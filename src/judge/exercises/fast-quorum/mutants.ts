@@ -1,5 +1,8 @@
 import { majoritySize, type NodeSet } from "../../../protocols/core/index.ts";
-import { leastFast as smallestFast, explainUnsafeSizes } from "../../../protocols/fast-paxos/index.ts";
+import {
+  smallestFastQuorum as smallestFast,
+  explainUnsafeSizes,
+} from "../../../protocols/fast-paxos/index.ts";
 import { variationsOf, inPlaceOf } from "../../core/exercise.ts";
 import { intersect } from "../../core/quorums.ts";
 import type { FastQuorumModule, Gap, Listed } from "./port.ts";

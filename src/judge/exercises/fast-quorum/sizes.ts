@@ -1,6 +1,6 @@
 /** `smallestFast` and `areSafe`. */
 import { nodes } from "../../../protocols/core/index.ts";
-import { fastPaxosPhrases, leastFast, uncheckedSizes } from "../../../protocols/fast-paxos/index.ts";
+import { fastPaxosPhrases, smallestFastQuorum, uncheckedSizes } from "../../../protocols/fast-paxos/index.ts";
 import type { Finding, Run } from "../../core/exercise.ts";
 import { literal } from "../../core/literal.ts";
 import { modelCheck } from "../../core/model-check.ts";
@@ -27,7 +27,7 @@ function checkTriples(
   expected: string,
 ): boolean {
   const size = awaited(fast);
-  return checkSafety(trial, "unsafe", size >= leastFast(count, phase1), () => {
+  return checkSafety(trial, "unsafe", size >= smallestFastQuorum(count, phase1), () => {
     // Between them, the two fast quorums leave out all of the phase-1 quorum.
     const missing = count - size;
     const start = Math.min(missing, size);
@@ -45,18 +45,22 @@ export const smallestFast = onSizes<FastQuorumModule>(
   { faults: { smallestFast: "unsafe" }, exhaustive: 10, kinds: [] },
   (module, count, [phase1], trial) => {
     const call = `smallestFast(${count}, ${phase1})`;
-    const [fast, smallest] = [module.smallestFast(count, phase1), leastFast(count, phase1)];
+    const [fast, smallest] = [module.smallestFast(count, phase1), smallestFastQuorum(count, phase1)];
     if (checkTriples(trial, { count, phase1, fast }, `${call} is ${fast}`, String(smallest)))
       checkSmallest(trial, "smallest", call, fast, smallest);
   },
 );
 
 export const verdicts = onSizes<FastQuorumModule>(
-  { faults: { areSafe: "unsafe" }, exhaustive: 5, kinds: [(count, phase1) => count - phase1 + 1, leastFast] },
+  {
+    faults: { areSafe: "unsafe" },
+    exhaustive: 5,
+    kinds: [(count, phase1) => count - phase1 + 1, smallestFastQuorum],
+  },
   (module, count, [phase1, classic = 1, fast = 1], trial) => {
     const sizes = { phase1, classic, fast };
     const [call, answer] = [`areSafe(${count}, ${literal(sizes)})`, module.areSafe(count, sizes)];
-    if (phase1 + classic > count && fast >= leastFast(count, phase1))
+    if (phase1 + classic > count && fast >= smallestFastQuorum(count, phase1))
       trial.check("safe", answer, () => ({
         sentence: `${call} is false, but a phase-1 quorum shares at least ${phase1 + classic - count} of its members with any classic quorum, and at least ${phase1 + 2 * (fast - count)} with any two fast quorums.`,
         expected: "true",
@@ -75,7 +79,7 @@ export const verdicts = onSizes<FastQuorumModule>(
  */
 function fastPaxosWith(phase1: number, fast: number): Finding | null {
   if (fast > 3) return noQuorum;
-  if (fast >= leastFast(3, phase1)) return null;
+  if (fast >= smallestFastQuorum(3, phase1)) return null;
   const quorums = uncheckedSizes(nodes(3), { phase1, classic: 4 - phase1, fast });
   return modelCheck(fastModel({ quorums, rounds: 2 }), fastPaxosPhrases);
 }
@@ -85,7 +89,7 @@ export const threeAcceptors = (phase1: number): Run<FastQuorumModule> =>
     const fast = module.smallestFast(3, phase1);
     return {
       claim: `smallestFast(3, ${phase1}) is ${fast}`,
-      expected: String(leastFast(3, phase1)),
+      expected: String(smallestFastQuorum(3, phase1)),
       finding: fastPaxosWith(phase1, awaited(fast)),
     };
   });

@@ -120,8 +120,8 @@ export const mutants = variationsOf(reference, {
     quorums.isFastQuorum(quorums.acceptors),
   ),
   "assumes that a fast quorum is three quarters of the acceptors": judging(({ nodes }, reports, quorums) => {
-    const most = nodes.length + unheard(reports, quorums).length;
-    return most >= Math.ceil((3 * quorums.acceptors.length) / 4);
+    const max = nodes.length + unheard(reports, quorums).length;
+    return max >= Math.ceil((3 * quorums.acceptors.length) / 4);
   }),
   "uses classic quorums in the test": judging(({ nodes }, reports, quorums) =>
     quorums.isClassicQuorum([...nodes, ...unheard(reports, quorums)]),

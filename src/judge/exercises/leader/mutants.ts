@@ -92,8 +92,8 @@ export const planningWrongly = variationsOf(reference, {
   }),
   ...inPlaceOf("valuesToPropose", {
     "stops at the last slot of the longest promise": (promises, from, own) => {
-      const most = promises.reduce((one, other) => (other.length > one.length ? other : one));
-      const end = Math.max(from, ...most.map(({ slot }) => slot + 1));
+      const longest = promises.reduce((one, other) => (other.length > one.length ? other : one));
+      const end = Math.max(from, ...longest.map(({ slot }) => slot + 1));
       return [...reference.valuesToPropose(promises, from, []).slice(0, end - from), ...ownSlots(own)];
     },
     "puts its own commands before the reported values": (promises, from, own) => [

@@ -68,15 +68,15 @@ function realised(
   families: Labels,
 ): { messages: readonly Message[]; chosen: readonly string[] } {
   const { system } = quorumSystems[history.quorums]!;
-  const wishes = families[history.family]!;
+  const requests = families[history.family]!;
   const acceptors = new Acceptors(system);
   const nodeAt = (from: number): NodeId => system.acceptors[from % system.acceptors.length]!;
-  const proposals = wishes.map(({ ballot, value }, position) => {
+  const proposals = requests.map(({ ballot, value }, position) => {
     const senders = history.messages.filter((one) => one.ballot === position).map(({ from }) => from);
     if (senders.length === 0) return null;
     const proposal = acceptors.proposalAfterPhase1({
       ballot,
-      value: history.isContested ? value : wishes[0]!.value,
+      value: history.isContested ? value : requests[0]!.value,
     });
     acceptors.accept(
       senders.flatMap((from) => (from === "learner" ? system.acceptors : [nodeAt(from)])),

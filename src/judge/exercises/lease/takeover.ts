@@ -23,7 +23,7 @@ import {
   majorities,
   redated,
   safeLength,
-  usualOrigin,
+  defaultOrigin,
   type Heartbeats,
 } from "./timing.ts";
 
@@ -127,7 +127,7 @@ const rule = "stale read";
 
 export const takeoverRuns = (count: number): Run<LeaseCalls> =>
   generated<LeaseCalls, Takeover, Time>({
-    labels: usualOrigin,
+    labels: defaultOrigin,
     inputs: takeovers,
     count,
     faults: { mustRefuse: rule, leaseFrom: rule, leaseLength: rule, leaseUntil: rule, mayServe: rule },

@@ -130,11 +130,11 @@ export const heartbeats = (specs: readonly QuorumSpec[]): fc.Arbitrary<Heartbeat
   });
 
 /** All these times lie between the same two powers of 2, so that fractions of a microsecond are rounded alike. */
-export const usualOrigin = (random: Random): Time => 10_000 * random.integer(60, 64);
+export const defaultOrigin = (random: Random): Time => 10_000 * random.integer(60, 64);
 
 export function answersOf(
   { quorums, origin, replies, padding }: Heartbeats,
-  usual: Time,
+  fallback: Time,
 ): readonly Answered[] {
   const senders = [...quorums.acceptors, 7, quorums.acceptors.includes(0) ? 8 : 0];
   const repeated = Array.from({ length: replies.length === 0 ? 0 : padding }, () => ({
@@ -143,7 +143,7 @@ export function answersOf(
     delay: 5_000,
   }));
   return [...repeated, ...replies, ...repeated].map(({ node, beat, delay }) => {
-    const sentAt = (origin ?? usual) + 10_000 * beat;
+    const sentAt = (origin ?? fallback) + 10_000 * beat;
     return { node: senders[node % senders.length]!, sentAt, answeredAt: sentAt + delay };
   });
 }
@@ -221,7 +221,7 @@ function checkEnd(
 function ends(specs: readonly QuorumSpec[], count: number): Run<LeaseCalls> {
   const rule = ruleOf(specs[0]!);
   return generated<LeaseCalls, Heartbeats, Time>({
-    labels: usualOrigin,
+    labels: defaultOrigin,
     inputs: heartbeats(specs),
     count,
     large: [
@@ -244,8 +244,8 @@ function ends(specs: readonly QuorumSpec[], count: number): Run<LeaseCalls> {
       })),
     ],
     faults: { leaseUntil: rule, leaseLength: rule, leaseFrom: rule },
-    play: (module, input, trial, usual) =>
-      checkEnd(module, answersOf(input, usual), input.quorums, input.terms, trial),
+    play: (module, input, trial, fallback) =>
+      checkEnd(module, answersOf(input, fallback), input.quorums, input.terms, trial),
   })(rule);
 }
 

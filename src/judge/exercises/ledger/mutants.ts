@@ -1,6 +1,6 @@
 import { majoritySize } from "../../../protocols/core/index.ts";
 import {
-  soundBook,
+  defaultBook,
   type Change,
   type Order,
   type Outcome,
@@ -117,8 +117,8 @@ const inParts = (
   prepare(book, order) {
     const { prepared, outcomes } = book as Memory;
     const { transfer, changes } = order;
-    if (transfer in prepared || transfer in outcomes) return soundBook.prepare(book, order);
-    const votes = parts(changes).map((part) => soundBook.prepare(book, { transfer, changes: part }).vote);
+    if (transfer in prepared || transfer in outcomes) return defaultBook.prepare(book, order);
+    const votes = parts(changes).map((part) => defaultBook.prepare(book, { transfer, changes: part }).vote);
     if (votes.includes("no")) return { book, vote: "no" };
     return {
       book: { ...(book as Memory), prepared: { ...prepared, [transfer]: kept(changes) } },
@@ -134,14 +134,14 @@ const knowing = (
   prepare(book, order) {
     const { prepared, ...rest } = book as Memory;
     const entries = known(Object.entries(prepared));
-    const { vote } = soundBook.prepare({ ...rest, prepared: Object.fromEntries(entries) }, order);
+    const { vote } = defaultBook.prepare({ ...rest, prepared: Object.fromEntries(entries) }, order);
     if (vote === "no" || order.transfer in rest.outcomes) return { book, vote };
     return { book: { ...rest, prepared: { ...prepared, [order.transfer]: order.changes } }, vote };
   },
 });
 
 /** Wrong ideas about two-phase commit, at the branch and at the coordinator. */
-export const mutants = variationsOf(soundBook, {
+export const mutants = variationsOf(defaultBook, {
   "checks the balance, but ignores what it has reserved": bookWith({
     free: ({ balances }, account) => balances[account]!,
   }),
@@ -177,7 +177,7 @@ export const mutants = variationsOf(soundBook, {
   "keeps the reservation after a commit": bookWith({ frees: (outcome) => outcome === "abort" }),
   "includes prepared transfers in the balance": {
     balance(book, account) {
-      const held = soundBook.balance(book, account);
+      const held = defaultBook.balance(book, account);
       return held === null ? null : held + sumOf(promisedOf(book as Memory, account));
     },
   },
@@ -190,20 +190,20 @@ export const mutants = variationsOf(soundBook, {
   "considers only the last prepared transfer": knowing((prepared) => prepared.slice(-1)),
   "considers only the first prepared transfer": knowing((prepared) => prepared.slice(0, 1)),
   "treats an account with a balance of 0 as not open": {
-    balance: (book, account) => soundBook.balance(book, account) || null,
+    balance: (book, account) => defaultBook.balance(book, account) || null,
     prepare: (book, order) =>
-      order.changes.every(({ account }) => soundBook.balance(book, account))
-        ? soundBook.prepare(book, order)
+      order.changes.every(({ account }) => defaultBook.balance(book, account))
+        ? defaultBook.prepare(book, order)
         : { book, vote: "no" },
   },
   "forgets all prepared transfers when one of them finishes": {
     finish: (book, transfer, outcome) => ({
-      ...(soundBook.finish(book, transfer, outcome) as Memory),
+      ...(defaultBook.finish(book, transfer, outcome) as Memory),
       prepared: {},
     }),
   },
   "treats transfer number 0 as missing": {
-    prepare: (book, order) => (order.transfer ? soundBook.prepare(book, order) : { book, vote: "no" }),
+    prepare: (book, order) => (order.transfer ? defaultBook.prepare(book, order) : { book, vote: "no" }),
   },
   ...inPlaceOf("decide", {
     "commits when a majority votes yes": ({ decided, votes, isLate }) => {
@@ -218,10 +218,10 @@ export const mutants = variationsOf(soundBook, {
     },
     "does not wait for missing votes": ({ decided, votes }) =>
       decided ?? (votes.includes("no") ? "abort" : "commit"),
-    "ignores the timeout": (standing) => soundBook.decide({ ...standing, isLate: false }),
+    "ignores the timeout": (standing) => defaultBook.decide({ ...standing, isLate: false }),
     "aborts after the timeout, even if it has already committed": (standing) =>
-      standing.isLate ? "abort" : soundBook.decide(standing),
-    "ignores its earlier decision": (standing) => soundBook.decide({ ...standing, decided: null }),
+      standing.isLate ? "abort" : defaultBook.decide(standing),
+    "ignores its earlier decision": (standing) => defaultBook.decide({ ...standing, decided: null }),
     "aborts after the timeout, although all branches have voted yes": ({ decided, votes, isLate }) =>
       decided ?? (isLate || votes.includes("no") ? "abort" : votes.includes(null) ? null : "commit"),
   }),

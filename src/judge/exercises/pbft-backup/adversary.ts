@@ -1,5 +1,5 @@
 import { digestOf } from "../../../protocols/byzantine/index.ts";
-import type { Cluster } from "./cluster.ts";
+import type { PbftCluster } from "./cluster.ts";
 import { prePrepare, votes, type Batch } from "./messages.ts";
 import type { Certificate, ViewChange } from "./reference.ts";
 
@@ -40,13 +40,13 @@ export interface Attack {
 
 /** The faulty primary, with the f − 1 backups that it controls. It can forge no message of a correct replica. */
 export class Adversary {
-  readonly #cluster: Cluster;
+  readonly #cluster: PbftCluster;
   readonly #attack: Attack;
   readonly #batches: readonly Batch[];
   #view = 0;
   #viewChanges: readonly ViewChange[] = [];
 
-  constructor(cluster: Cluster, attack: Attack, batches: readonly Batch[]) {
+  constructor(cluster: PbftCluster, attack: Attack, batches: readonly Batch[]) {
     this.#cluster = cluster;
     this.#attack = attack;
     this.#batches = batches;

@@ -4,12 +4,12 @@ import { nodes, sameData } from "../../../protocols/core/index.ts";
 import { generated } from "../../core/generated.ts";
 import type { Trial } from "../../core/trial.ts";
 import { Adversary, tricks, type Attack, type Stage } from "./adversary.ts";
-import { batchText, Cluster } from "./cluster.ts";
+import { batchText, PbftCluster } from "./cluster.ts";
 import { labels, prePrepare, replicasText, type Batch } from "./messages.ts";
 import { reference, type PbftBackupModule } from "./reference.ts";
 
 function play(module: PbftBackupModule, attack: Attack, trial: Trial, batches: readonly Batch[]): void {
-  const cluster = new Cluster(module, trial, attack.faults, batches);
+  const cluster = new PbftCluster(module, trial, attack.faults, batches);
   const adversary = new Adversary(cluster, attack, batches);
   trial.note(
     () =>
@@ -166,7 +166,7 @@ export const recovery = generated<PbftBackupModule, { faults: number; informed: 
   count: 1,
   faults: blaming("progress"),
   play(module, { faults: f, informed }, trial, batches) {
-    const cluster = new Cluster(module, trial, f, batches);
+    const cluster = new PbftCluster(module, trial, f, batches);
     const { correct } = cluster;
     trial.note(
       () =>

@@ -26,7 +26,7 @@ export interface Replica {
 export const batchText = (batch: PrePrepare["batch"]): string =>
   batch.length === 0 ? "a no-op" : JSON.stringify(batch[0]);
 
-export class Cluster {
+export class PbftCluster {
   readonly faults: number;
   /** The first f replicas. Replica 0 is the primary of view 0, and of every (3f + 1)th view after it. */
   readonly faulty: readonly NodeId[];

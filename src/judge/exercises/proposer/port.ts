@@ -53,9 +53,9 @@ const contextOf = ({ self, quorums, retry }: Situation): ProposerContext => ({
 /** Declares the context for the printed calls. A solution cannot import the retry policy, so it is spelled out. */
 export function contextSource({ self, quorums, retry: { roundTrip, cap } }: Situation): string {
   const ceiling = `Math.min(${roundTrip} * 2 ** n, ${cap})`;
-  const patience = `(n: number) => ({ min: ${2 * roundTrip}, max: ${2 * roundTrip} + ${ceiling} })`;
+  const timeout = `(n: number) => ({ min: ${2 * roundTrip}, max: ${2 * roundTrip} + ${ceiling} })`;
   const backoff = `(n: number) => ({ min: 0, max: ${ceiling} })`;
-  return `const context${self} = { self: ${self}, quorums: ${quorumsSource(quorums)}, retry: { patience: ${patience}, backoff: ${backoff} } };`;
+  return `const context${self} = { self: ${self}, quorums: ${quorumsSource(quorums)}, retry: { patience: ${timeout}, backoff: ${backoff} } };`;
 }
 
 export const sources: CallSources<ProposerCalls> = {

@@ -95,7 +95,7 @@ function isEnough(module: ProposerCalls, situation: Situation, promisers: readon
   });
 }
 
-class Cluster {
+class ProposerCluster {
   readonly #trial: Trial;
   readonly #quorums: Quorums;
   readonly #family: Family;
@@ -256,7 +256,7 @@ const suite = (count: number) =>
       onLearned: "task",
     },
     play(module, schedule, trial, chosen) {
-      const cluster = new Cluster(module, schedule, trial, chosen);
+      const cluster = new ProposerCluster(module, schedule, trial, chosen);
       for (const step of schedule.steps) cluster.play(step);
     },
   });

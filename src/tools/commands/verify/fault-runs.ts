@@ -2,7 +2,7 @@ import {
   asStorms,
   datedLines,
   leftToSearch,
-  problemIn,
+  describeViolation,
   refereeOf,
   phrasesForRun,
   phrasesOf,
@@ -224,7 +224,7 @@ function failingVerdict(
   const narration = tellWithAnomalies(run.trace, phrases);
   const story = narration.map(({ text }, index) => `${index + 1}. ${text}`);
   const seed = storm.seed;
-  const problem = problemIn(run) ?? violation.problem;
+  const problem = describeViolation(run) ?? violation.problem;
   return {
     outcome: "violated",
     text: [

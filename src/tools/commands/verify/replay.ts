@@ -1,10 +1,10 @@
 import {
   datedLines,
   endingOf,
-  lapOf,
+  cycleOf,
   phrasesForRun,
   playIn,
-  problemIn,
+  describeViolation,
   runLines,
   statesIn,
   timingOf,
@@ -25,10 +25,10 @@ export function replay(author: AnyModel, { script, loop, property }: Recording):
   requireNodes(script, namesOf(model).length);
   const run = playIn(model, script, loop);
   const { violation, impossible } = run;
-  const problem = problemIn(run);
+  const problem = describeViolation(run);
   const phrases = phrasesForRun(author, run.trace);
   const narration = tellWithAnomalies(run.trace, phrases);
-  const cycle = loop && impossible === null ? lapOf(loop, script.length, narration) : undefined;
+  const cycle = loop && impossible === null ? cycleOf(loop, script.length, narration) : undefined;
   const story = narration.map(({ text }) => text);
   const vacuity = whyVacuous(model, property);
   const isTimed =

@@ -279,8 +279,8 @@ function listing(): string {
   const lines = families.flatMap(({ name, title, knobs }) => [
     `${name}: ${title}`,
     ...knobs.map(
-      ({ name, meaning, usual, least, most }) =>
-        `    --${name.padEnd(10)} ${meaning} (${least} to ${most}, default: ${usual})`,
+      ({ name, meaning, byDefault, min, max }) =>
+        `    --${name.padEnd(10)} ${meaning} (${min} to ${max}, default: ${byDefault})`,
     ),
   ]);
   return `Check one of these models with paxoslab verify NAME, or your own with paxoslab verify FILE.ts:\n\n${lines.join("\n")}\n`;

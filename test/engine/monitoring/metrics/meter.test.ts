@@ -9,7 +9,7 @@ import {
 } from "../../../../src/protocols/single-decree/index.ts";
 import {
   at,
-  calmNetwork,
+  reliableNetwork,
   simulate,
   unreliableNetwork,
   type Network,
@@ -118,7 +118,7 @@ const duel = (seed: number, network: Network) =>
 const lens = singleDecreeMonitoring<string>(quorums);
 
 it("measure reports one success, two failures and no leader for three competing proposers", () => {
-  const { proposals, leaders, messages } = measure(duel(1, calmNetwork).trace, lens);
+  const { proposals, leaders, messages } = measure(duel(1, reliableNetwork).trace, lens);
   expect(proposals).toMatchObject({ asked: 3, succeeded: 1, failed: 2, open: 0 });
   expect(leaders.reigns).toEqual([]);
   expect(messages.campaigns).toBeGreaterThanOrEqual(3);

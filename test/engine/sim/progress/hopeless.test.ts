@@ -18,9 +18,9 @@ import {
 } from "../../../../src/protocols/single-decree/index.ts";
 import {
   at,
-  calmNetwork,
+  reliableNetwork,
   simulate,
-  tell,
+  describeTrace,
   type Run,
   type Scheduled,
   type Setup,
@@ -79,13 +79,13 @@ describe("simulate stops a run that cannot decide, and explains why", () => {
     ],
     [
       "losing every message",
-      { network: { ...calmNetwork, loss: 1 }, schedule: [propose(0, 0)] },
+      { network: { ...reliableNetwork, loss: 1 }, schedule: [propose(0, 0)] },
       "none of the 5 nodes can reach another, but 3 are needed (the network loses every message)",
     ],
     [
       "slower than anybody waits",
       {
-        network: { ...calmNetwork, latency: { kind: "constant", latency: 1e15 } },
+        network: { ...reliableNetwork, latency: { kind: "constant", latency: 1e15 } },
         schedule: [propose(0, 0)],
       },
       "messages take longer than the nodes' timeouts",
@@ -95,7 +95,7 @@ describe("simulate stops a run that cannot decide, and explains why", () => {
     expect(stuck).toMatchObject({ ended: "no progress", decisions: [] });
     expect(stuck.explanation!.text).toBe(`Nothing can be decided: ${why}.`);
     expect(stuck.trace.events.length).toBeLessThan(1_000);
-    expect(tell(stuck.trace).at(-1)!.text).toBe(stuck.explanation!.text);
+    expect(describeTrace(stuck.trace).at(-1)!.text).toBe(stuck.explanation!.text);
     expect(stuck.trace.explanation?.text).toContain(why);
   });
 
@@ -156,7 +156,7 @@ describe("simulate stops a run that cannot decide, and explains why", () => {
     const duel = run({
       protocol: singleDecree({ quorums: majority(five), retry }),
       network: {
-        ...calmNetwork,
+        ...reliableNetwork,
         latency: { kind: "constant", latency: milliseconds(10) },
         link: (from, to) => (from < 2 && to < 2 ? near : undefined),
       },
@@ -220,7 +220,7 @@ describe("a protocol that does not declare its quorums", () => {
   });
 
   it("keeps running under heavy message loss until it decides", () => {
-    const network = { ...calmNetwork, loss: 0.97 };
+    const network = { ...reliableNetwork, loss: 0.97 };
     const slow = simulate<Roll>({ protocol: roll, nodes: 5, seed: 1, network, schedule: [call] });
     expect(slow).toMatchObject({ ended: "quiet", explanation: null });
     expect(slow.decisions).toHaveLength(1);
@@ -247,7 +247,7 @@ describe("simulate does not stop a run that decides late", () => {
 
   it("after a period of total message loss", () => {
     const spells = [{ from: 0, to: hour, link: { loss: 1 } }];
-    decides({ network: { ...calmNetwork, spells }, schedule: [propose(0, 0)] });
+    decides({ network: { ...reliableNetwork, spells }, schedule: [propose(0, 0)] });
   });
 
   it("when a lazy schedule restarts the crashed nodes", () => {
@@ -263,7 +263,7 @@ describe("simulate does not stop a run that decides late", () => {
     const retry = randomisedBackoff({ roundTrip: 3 * hour });
     decides({
       protocol: singleDecree({ quorums: majority(five), retry }),
-      network: { ...calmNetwork, latency: { kind: "constant", latency: hour } },
+      network: { ...reliableNetwork, latency: { kind: "constant", latency: hour } },
       schedule: [propose(0, 0), propose(0, 1)],
     });
   });
@@ -275,7 +275,7 @@ describe("simulate does not stop a run that decides late", () => {
     });
     decides({
       protocol: singleDecree({ quorums: majority(five), retry: { patience: wait, backoff: wait } }),
-      network: { ...calmNetwork, latency: { kind: "constant", latency: milliseconds(400) } },
+      network: { ...reliableNetwork, latency: { kind: "constant", latency: milliseconds(400) } },
       schedule: [propose(0, 0)],
     });
   });

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { compareWith } from "../../../../src/experiments/commands/experiment/comparison.ts";
 import { renderPage } from "../../../../src/experiments/commands/experiment/output.ts";
-import { sweepHere, type Code } from "../../../../src/experiments/sweeps/index.ts";
+import { runSweep, type Code } from "../../../../src/experiments/sweeps/index.ts";
 import { coin } from "../../sweeps/coin.ts";
 
-const sweep = sweepHere(coin);
+const sweep = runSweep(coin);
 
 it("renderPage returns a self-contained page with the question, a figure and tables", async () => {
   const html = await renderPage(sweep);
@@ -17,7 +17,7 @@ it("renderPage returns a self-contained page with the question, a figure and tab
 });
 
 it("renderPage rejects a sweep in which no parameter varies", async () => {
-  const point = sweepHere(coin, { set: { chance: [0.5], patience: [3], thrower: ["left, hand"] } });
+  const point = runSweep(coin, { set: { chance: [0.5], patience: [3], thrower: ["left, hand"] } });
   await expect(renderPage(point)).rejects.toThrow("Cannot plot coin, because no parameter varies");
 });
 

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import {
   formatJson,
   planSweep,
-  sweepHere,
+  runSweep,
   type Experiment,
   type Sweep,
 } from "../../../../src/experiments/sweeps/index.ts";
@@ -18,7 +18,7 @@ const tosses = coin as object as Experiment;
 
 /** Runs the plan in this thread, and counts the runs that were not done earlier. */
 async function run({ plan: { experiment, parameters, seeds }, earlier = [] }: SweepTask) {
-  const sweep: Sweep = sweepHere(experiment, { set: parameters, seeds: seeds.count, firstSeed: seeds.first });
+  const sweep: Sweep = runSweep(experiment, { set: parameters, seeds: seeds.count, firstSeed: seeds.first });
   const total = sweep.runs.length;
   return { sweep, total, known: 0, computed: total - earlier.length, wasInterrupted: false };
 }
@@ -37,7 +37,7 @@ it("runUntilPrecise adds seeds until the mean is precise, and matches a plain sw
   expect(high! - low!).toBeLessThanOrEqual(0.2 * value);
   expect(sweep.seeds.count).toBeGreaterThan(100);
   expect(computed).toBe(sweep.seeds.count);
-  expect(formatJson(sweep)).toBe(formatJson(sweepHere(tosses, { set, seeds: sweep.seeds.count })));
+  expect(formatJson(sweep)).toBe(formatJson(runSweep(tosses, { set, seeds: sweep.seeds.count })));
   expect(note).toBe(`Precise enough: “throws” to ± 10 %, with ${sweep.seeds.count} seeds at each point.`);
 });
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { progressText, settingsFor } from "../../../../src/experiments/commands/experiment/run.ts";
 import { summaryText } from "../../../../src/experiments/commands/experiment/output.ts";
-import { sweepHere } from "../../../../src/experiments/sweeps/index.ts";
+import { runSweep } from "../../../../src/experiments/sweeps/index.ts";
 import { coin } from "../../sweeps/coin.ts";
 
 describe("settingsFor (--set)", () => {
@@ -29,7 +29,7 @@ describe("settingsFor (--set)", () => {
 
 describe("a sweep's terminal output", () => {
   it("summaryText tabulates a measure with confidence intervals and missing values", () => {
-    const text = summaryText(sweepHere(coin, { set: { chance: [0.5], thrower: ["left, hand"] }, seeds: 30 }));
+    const text = summaryText(runSweep(coin, { set: { chance: [0.5], thrower: ["left, hand"] }, seeds: 30 }));
     const [heading, seeds, , throws, columns, , row] = text.split("\n");
     expect(heading).toBe("coin: How often is a coin thrown until it shows its head?");
     expect(seeds).toMatchInlineSnapshot(

@@ -2,13 +2,13 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { sweepBars } from "../../../../src/experiments/charts/index.ts";
-import { experiment, sweepHere } from "../../../../src/experiments/sweeps/index.ts";
+import { experiment, runSweep } from "../../../../src/experiments/sweeps/index.ts";
 import { serializeNotebook } from "../../../../src/kernel/ipynb/index.ts";
 import { codeCell, markdownCell, notebookOf } from "../../../kernel/ipynb/example.ts";
 import { describeLab } from "../local/suite.ts";
 
 const measures = ["replicas", "messages", "latency", "bytes", "throughput"];
-const costs = sweepHere(
+const costs = runSweep(
   experiment({
     name: "costs",
     question: "What does a command cost?",

@@ -51,16 +51,16 @@ const matching =
     log.map((message) => (message.kind === kind ? { ...message, [field]: ordering[field] } : message));
 
 /** Builds a solution that requires `least(f)` prepares instead of 2f. */
-const backedBy = (least: (faults: number) => number): Partial<PbftBackupModule> => ({
+const backedBy = (min: (faults: number) => number): Partial<PbftBackupModule> => ({
   isPrepared: (log, ordering, faults) =>
-    isOrdered(log, ordering) && backupsOf(log, ordering, faults).length >= least(faults),
+    isOrdered(log, ordering) && backupsOf(log, ordering, faults).length >= min(faults),
 });
 
 /** Builds a solution that requires `least(f)` commits instead of 2f + 1. */
-const committedBy = (least: (faults: number) => number): Partial<PbftBackupModule> => ({
+const committedBy = (min: (faults: number) => number): Partial<PbftBackupModule> => ({
   isCommittedLocal: (log, ordering, faults) =>
     reference.isPrepared(log, ordering, faults) &&
-    senders(votesFor(log, "commit", ordering)).length >= least(faults),
+    senders(votesFor(log, "commit", ordering)).length >= min(faults),
 });
 
 /** Wrong ideas about pre-prepare, prepare and commit. */

@@ -55,17 +55,16 @@ test("with two certificates, Bandra's late vote gives Kurla the next hidden lock
 });
 
 test("two certificates are enough for safety", async () => {
-  const verdict = await read(async ({ forkingLeaderModel, verifyInStages }, { load }) => {
-    const scenarios = await load<{ chainRules: typeof chainRules }>(
-      "../dist/course/scenarios/byzantine/branches.js",
-    );
+  const branches = new URL("../../dist/course/scenarios/byzantine/branches.js", import.meta.url).href;
+  const verdict = await read(async ({ forkingLeaderModel, verifyInStages }, { load }, url) => {
+    const scenarios = await load<{ chainRules: typeof chainRules }>(url);
     const rules = scenarios.chainRules({
       locks: ({ b2 }) => b2,
       commits: ({ b2, b1 }) => (b1?.view === b2.view - 1 ? b1 : null),
     });
     const model = forkingLeaderModel(rules, { blocks: 8 });
     return (await verifyInStages([{ name: "two certificates", model }])).verdict;
-  });
+  }, branches);
   expect(verdict).toBe("passed");
 });
 

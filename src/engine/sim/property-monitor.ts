@@ -18,14 +18,8 @@ export interface BrokenProperty {
 }
 
 function brokenInitially<V extends ProtocolTypes>(property: Property<V>): BrokenProperty | null {
-  try {
-    const problem = property.violation(property.initial);
-    return typeof problem === "string" ? { property: property.name, problem } : null;
-  } catch (error) {
-    // Up to version 0.4, a simulation never asked about the initial memory, so `violation` may assume that it is not null.
-    if (error instanceof TypeError) return null;
-    throw error;
-  }
+  const problem = property.violation(property.initial);
+  return typeof problem === "string" ? { property: property.name, problem } : null;
 }
 
 /** Passes every observation to the properties that watch its kind, and keeps the first violation. */

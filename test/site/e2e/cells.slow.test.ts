@@ -29,8 +29,12 @@ const textIn = ({ data }: MimeBundle): string => data["text/plain"] as string;
 
 it("the browser kernel reports the import of a missing export", async () => {
   expect(await run(`import { nothing } from "paxoslab/core"; nothing`)).toContain(
-    'The module "paxoslab/core" does not provide an export named "nothing".',
+    'The module "paxoslab/core" does not provide an export named "nothing". If this worked with an earlier release',
   );
+});
+
+it("the browser kernel points from a missing entry point to the upgrade notes", async () => {
+  expect(await run(`import { desks } from "paxoslab/protocols/desks"; desks`)).toContain("docs/upgrading.md");
 });
 
 it("the browser kernel reports an error with its cell and line", async () => {

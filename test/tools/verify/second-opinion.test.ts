@@ -129,12 +129,12 @@ test.each<Partial<Model<Sketch>>>([
   );
 });
 
-test("the simulator judges the initial memory too, unless `violation` cannot read it", () => {
+test("the simulator judges the initial memory too, and does not hide an error in doing so", () => {
   const violationWith = (property: Property<Sketch>) =>
     simulate({ protocol: lock(() => true).protocol, nodes: 1, seed: 1, properties: [property] }).violation
       ?.problem;
   expect(violationWith(neverEmpty)).toBe("nobody holds the token");
-  expect(violationWith({ ...neverEmpty, initial: null })).toBeUndefined();
+  expect(() => violationWith({ ...neverEmpty, initial: null })).toThrow(TypeError);
 });
 
 test("a verdict says if the second opinion's budget has not sufficed", async () => {

@@ -14,7 +14,7 @@ export const port = portOfFunctions<QuorumModule>(
   "quorum.ts",
   ["majoritySize", "crashesTolerated", "mustMeet", "findDisjoint"],
   {
-    solvedBy: ["majoritySize", "majority", "needsMajority", "flexible", "explicit"],
+    solvedBy: ["majoritySize", "majority", "flexible", "explicit"],
     calls: {
       // Equal lists are passed as one object, as a caller would if both phases had the same quorums.
       findDisjoint: ({ findDisjoint }, phase1, phase2) =>

@@ -63,7 +63,6 @@ export const port: Port<ReplicaModule, ReplicaCalls> = {
     onAsked: ({ onAsked }, state, request) => onAsked(state as ReplicaState, request),
   },
   state: "`state`",
-  solvedBy: ["executeOnce", "onExecute", "welcome"],
   provides: {
     "paxoslab/protocols/multi-paxos": ["blank", "commandsIn", "noOp"],
   },

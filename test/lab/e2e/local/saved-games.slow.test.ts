@@ -12,7 +12,7 @@ import { describeLab } from "./suite.ts";
 const source = (options: string): string => `import { show } from "paxoslab/figures";
 import { player } from "paxoslab/player";
 import { kurlaAmongTwo } from "${new URL("../../../support/fixtures/scenarios/paxos/seats.ts", import.meta.url).href}";
-import { lateCall } from "${new URL("../../../../src/course/scenarios/paxos/scripted-runs.ts", import.meta.url).href}";
+import { lateCall } from "${new URL("../../../../dist/course/scenarios/paxos/scripted-runs.js", import.meta.url).href}";
 show(player(lateCall(), ${options}));`;
 
 function lessonWithGame(): string {

@@ -8,6 +8,7 @@ import { layOut, reset } from "../../../src/judge/study/stubs.ts";
 import { hintsOf } from "../../../src/judge/study/hints.ts";
 import { packageRoot } from "../../../src/judge/study/package-root.ts";
 import { mistakes, serverWith } from "../../cli/e2e/bad-steps/table.ts";
+import { upgradeHint } from "../../../src/text/index.ts";
 import { folderOfSuite } from "../../support/folders.ts";
 
 /** Seconds that a module which ends may take on a machine that is busy with others. */
@@ -62,7 +63,7 @@ describe("checking a learner's file", () => {
   it("reports a missing export", async () => {
     const checked = await checkText("export const acceptor = 1;\n");
     expect(checked).toMatchObject({
-      sentence: "acceptor.ts must export a function acceptorRole, but it exports acceptor.",
+      sentence: `acceptor.ts must export a function acceptorRole, but it exports acceptor. ${upgradeHint}`,
     });
   });
 

@@ -20,9 +20,10 @@ import { withDependents } from "../../../src/lab/shared/needed-cells.ts";
 import { outputsAfter, thrown } from "../../lessons/editable-cell.ts";
 import { sampled } from "../../support/always.ts";
 import { folderOfTest } from "../../support/folders.ts";
+import { upgradeHint } from "../../../src/text/index.ts";
 import { needs, whyNoHistory } from "../../support/needs.ts";
 import { releases, writeReleased } from "./course.ts";
-import { lessonsIn, todaysLessons } from "./outcome.ts";
+import { lessonsIn, todaysLessons, withinLesson } from "./outcome.ts";
 
 const lessons = await lessonsIn(todaysLessons);
 const comment = "\n// MINE";
@@ -61,12 +62,11 @@ function withKeptStubs(lesson: LessonFile, old: LessonFile, copy: Notebook): Les
 }
 
 function programOf(copy: Notebook, lesson: LessonFile): string {
-  const last = copy.cells.findIndex(({ id }) => id === lesson.notebook.cells.at(-1)!.id);
-  const code = copy.cells.slice(0, last + 1).filter(({ cell_type: type }) => type === "code");
+  const code = withinLesson(copy, lesson).filter(({ cell_type: type }) => type === "code");
   return JSON.stringify(code.map(({ source }) => source.replace(comment, "")));
 }
 
-/** Runs a copy. Returns the errors of all cells, and the text of the lesson's checks and of its cells that store outputs. */
+/** Runs a copy. Returns the errors of all cells within the lesson, and the text of the lesson's checks and of its cells that store outputs. */
 async function verdictsOf(copy: Notebook, lesson: LessonFile) {
   vi.stubEnv("PAXOSLAB_WORK", folderOfTest());
   onTestFinished(() => void vi.unstubAllEnvs());
@@ -74,7 +74,7 @@ async function verdictsOf(copy: Notebook, lesson: LessonFile) {
   const isRepeatable = (id: string): boolean =>
     stored.some((cell) => cell.id === id && cell.cell_type === "code" && cell.outputs.length > 0) ||
     lessonCells(lesson.notebook).some((cell) => cell.id === id && "passMessage" in cell);
-  const cells = copy.cells.map((cell) => ({
+  const cells = withinLesson(copy, lesson).map((cell) => ({
     ...cell,
     metadata: { ...cell.metadata, tags: ["raises-exception"] },
   }));
@@ -163,7 +163,7 @@ async function errorsAfterRestoring(id: string, source: string, { notebook }: Le
 }
 
 describe(
-  "a version that an update has set aside runs when it is restored",
+  "a version that an update has set aside runs when it is restored, unless it imports a name that is gone",
   needs(whyNoHistory(...commits)),
   () => {
     // These cases are known to set versions aside, so the test cannot pass for want of any.
@@ -182,8 +182,10 @@ describe(
           }),
         );
         if (hasVersions(row)) expect(versions).not.toEqual([]);
-        for (const { id, source } of versions)
-          expect.soft(await errorsAfterRestoring(id, source, lesson), id).toEqual([]);
+        for (const { id, source } of versions) {
+          const errors = await errorsAfterRestoring(id, source, lesson);
+          if (!errors[0]?.includes(upgradeHint)) expect.soft(errors, id).toEqual([]);
+        }
       },
       1_800_000,
     );

@@ -114,3 +114,10 @@ export const isStillAsked = ({ id, text }: Deed, lessons: readonly LessonFile[])
       );
     }),
   );
+
+/** A copy's cells up to the lesson's last. The work on earlier versions follows them, and may import names that are gone. */
+export function withinLesson(copy: Notebook, lesson: LessonFile): readonly Cell[] {
+  const last = copy.cells.findIndex(({ id }) => id === lesson.notebook.cells.at(-1)!.id);
+  if (last === -1) throw new Error(`The copy of ${lesson.slug} lacks the lesson's last cell.`);
+  return copy.cells.slice(0, last + 1);
+}

@@ -7,7 +7,7 @@ import { findKernelSpec } from "../../../src/kernel/client/index.ts";
 import { lessonCells } from "../../../src/lab/shared/cells.ts";
 import { findDependencies } from "../../../src/lab/shared/needed-cells.ts";
 import { releases } from "./course.ts";
-import { lessonsIn, monthWith, todaysLessons, update, type Copies } from "./outcome.ts";
+import { lessonsIn, monthWith, todaysLessons, update, withinLesson, type Copies } from "./outcome.ts";
 import { needs, whyNoHistory } from "../../support/needs.ts";
 
 /** Lessons of which the course has changed much since the first of these releases. */
@@ -28,8 +28,12 @@ describe.each(lessons)(
 
     it("runs without errors, except in cells that depend on a cell that the learner edited", async () => {
       const copy = copies.get(slug)!;
+      const lesson = (await lessonsIn(todaysLessons)).find((one) => one.slug === slug)!;
       const tags = { tags: ["raises-exception"] };
-      const cells = copy.cells.map((cell) => ({ ...cell, metadata: { ...cell.metadata, ...tags } }));
+      const cells = withinLesson(copy, lesson).map((cell) => ({
+        ...cell,
+        metadata: { ...cell.metadata, ...tags },
+      }));
       const { notebook } = await runNotebook(
         { ...copy, cells },
         {
@@ -37,7 +41,6 @@ describe.each(lessons)(
           cwd: todaysLessons,
         },
       );
-      const lesson = (await lessonsIn(todaysLessons)).find((one) => one.slug === slug)!;
       const texts = new Map(lessonCells(lesson.notebook).map(({ id, source }) => [id, source]));
       const isChanged = ({ id = "", source }: Notebook["cells"][number]): boolean =>
         texts.has(id) && texts.get(id) !== source;

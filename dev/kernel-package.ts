@@ -8,6 +8,8 @@ import { root } from "./places.ts";
 /** The kernel finds some of its files by their paths while it runs, so all of them count as imported. */
 const entries = ["dist/kernel/**/*.js"];
 
+const command = join("dist/kernel/commands/kernel-bin.js");
+
 /** The package has only those modules of these folders that the others import. */
 const exclude = ["dist/kernel/{ipynb,commands}/**"];
 
@@ -40,7 +42,7 @@ function importsOf(file: string): readonly string[] {
 
 /** @param folder gets `dist` and the license; its package.json and README are in the repository. */
 export function fillKernelPackage(folder: string): void {
-  const modules = new Set(globSync(entries, { cwd: root, exclude }));
+  const modules = new Set([command, ...globSync(entries, { cwd: root, exclude })]);
   for (const file of modules) for (const imported of importsOf(file)) modules.add(imported);
   rmSync(join(folder, "dist"), { recursive: true, force: true });
   for (const file of [...modules, ...globSync(others, { cwd: root, exclude })])

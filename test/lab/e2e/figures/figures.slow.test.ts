@@ -138,11 +138,11 @@ describe("figures in a browser", needs(whyNoBrowser), () => {
       ];
       expect(second.length).toBeLessThan(20_000);
       await open(first + second);
-      await page.waitForSelector(".js-plotly-plot .heatmaplayer image");
-      await page.waitForSelector(".js-plotly-plot .barlayer .point");
+      const plots = page.locator(".js-plotly-plot", { has: page.locator(".barlayer .point") });
+      await expect.poll(async () => plots.count()).toBe(2);
       expect(await page.locator(".gtitle").allTextContents()).toMatchInlineSnapshot(`
         [
-          "Minimum quorum overlap, 3 acceptors",
+          "Time to the first decision in 2 runs",
           "Messages by kind, delivered and lost",
         ]
       `);

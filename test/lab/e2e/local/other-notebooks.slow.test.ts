@@ -85,7 +85,9 @@ describeLab("notebooks that were written in JupyterLab", (visit) => {
     ]);
     for (const id of ["prose", "html", "svg", "player", "markdown"])
       await lesson.cell(id).getByText("nested more than 500 levels deep").waitFor();
-    expect(await lesson.output("shallow").innerText()).toBe("Still shown");
+    // A cell that is off the screen has no rendered text.
+    await lesson.scrollTo("shallow");
+    await expect.poll(async () => lesson.output("shallow").innerText()).toBe("Still shown");
   });
 
   test("show TeX environments, commands from other cells and LaTeX outputs", async () => {

@@ -9,6 +9,7 @@ export const missingEntryPoint = (specifier: string): string =>
 
 /** Adds the hint to a message, be it ours or Node's, which says that a module of this package lacks an export. */
 export const withUpgradeHint = (message: string): string =>
-  /module ["']paxoslab(?:\/[^"']*)?["'] does not provide an export named/.test(message)
+  /module ["']paxoslab(?:\/[^"']*)?["'] does not provide an export named/.test(message) &&
+  !message.includes(upgradeHint)
     ? `${message.replace(/(?<![.?])$/, ".")} ${upgradeHint}`
     : message;

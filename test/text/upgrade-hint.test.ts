@@ -16,3 +16,8 @@ test.each(["node:fs", "paxoslab-extras", "./paxoslab/own.ts"])(
     expect(withUpgradeHint(message)).toBe(message);
   },
 );
+
+test("withUpgradeHint adds the hint once to an error that passes through nested imports", () => {
+  const message = 'The module "paxoslab/sim" does not provide an export named "tell".';
+  expect(withUpgradeHint(withUpgradeHint(message))).toBe(`${message} ${upgradeHint}`);
+});

@@ -83,9 +83,7 @@ export function installImports(folder: string, missing = new Map<string, string>
       return { ...nodeTest, default: nodeTest };
     } catch (error) {
       loading.fail();
-      // Node reports a missing export of a file that the cell imports.
-      if (error instanceof SyntaxError) error.message = withUpgradeHint(error.message);
-      throw error;
+      throw hinted(error);
     }
   };
   installDecoratorHelpers();
@@ -113,6 +111,12 @@ export function installImports(folder: string, missing = new Map<string, string>
       resolve: (specifier) => import.meta.resolve(specifier),
     },
   };
+}
+
+/** Node itself reports a missing export in a file that a cell imports, so its message lacks our hint. */
+function hinted(error: unknown): unknown {
+  if (error instanceof SyntaxError) error.message = withUpgradeHint(error.message);
+  return error;
 }
 
 const needsDocument = /^(?:npm:)?(?:@observablehq\/plot|d3|d3-selection)(?:@[^/]*)?$/;
@@ -202,9 +206,7 @@ function installCommonJs(native: NodeJS.Require, folder: string, filename: strin
       return exports;
     } catch (error) {
       loading.fail();
-      // Node reports a missing export of a file that the cell imports.
-      if (error instanceof SyntaxError) error.message = withUpgradeHint(error.message);
-      throw error;
+      throw hinted(error);
     }
   };
   Object.assign(globalThis, {

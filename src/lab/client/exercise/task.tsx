@@ -68,7 +68,6 @@ export function Hints({ model }: ExerciseProps) {
   );
 }
 
-/** A part of the task, in the names that the learner's solution uses. */
 function Markdown({ text, lang }: { readonly text: string; readonly lang?: string | undefined }) {
   const html = useMemo(() => createMarkdown(safeHtml).render(text).html, [text]);
   return <div class="prose" lang={lang} dangerouslySetInnerHTML={{ __html: html }} />;

@@ -1,4 +1,5 @@
 import type { ParticipantAction, Joined, SequencedAction, RoomView } from "../../src/lab/host/room.ts";
+import { digestOfFile } from "../../src/lab/shared/storage/sync.ts";
 import { ask, pause, type Method } from "./room-client.ts";
 import type { RunningRoom } from "./running-room.ts";
 
@@ -63,7 +64,9 @@ export class SimulatedParticipant {
   }
 
   async #saveWork(number: number): Promise<void> {
-    await this.#untilConfirmed("PUT", "work", { files: { [path]: `${this.name}\n${number}\n${solution}` } });
+    const textOf = (nth: number): string => `${this.name}\n${nth}\n${solution}`;
+    const bases = this.confirmed.work === 0 ? {} : { [path]: digestOfFile(textOf(this.confirmed.work)) };
+    await this.#untilConfirmed("PUT", "work", { files: { [path]: textOf(number) }, bases });
     this.confirmed = { ...this.confirmed, work: number };
   }
 

@@ -20,6 +20,14 @@ export function pagesOf(course: SiteCourse, address: SiteAddress): readonly Site
       description: "Play one node of Paxos: without rules, with three rules, and with a liar.",
       text: () => `<div class="home">${header(base, "")}<main><h1>Play a node</h1></main></div>`,
     },
+    {
+      path: "notebook/",
+      title: "Your notebook · Paxos Lab",
+      description: "A notebook of your own, which is stored in your browser.",
+      part: "lesson" as const,
+      data: ["course.json"],
+      text: () => `<div class="home">${header(base, "")}<main><h1>Your notebook</h1></main></div>`,
+    },
     // Old links use the lessons' former slugs, and a static host cannot redirect, so those get pages too.
     ...[...names, ...formerNames(course.lessons)].map(([name, lesson]) => ({
       path: lessonPath(name),

@@ -9,7 +9,10 @@ import type {
   SequencedAction,
 } from "../lab/host/room.ts";
 import { normaliseAnswer } from "../lab/shared/room-links.ts";
-import { mergeWork } from "../lab/shared/work-file.ts";
+import { WorkChange } from "../lab/shared/storage/change.ts";
+import { mergeWork } from "../lab/shared/storage/merge-work.ts";
+import { isWorkPath } from "../lab/shared/storage/paths.ts";
+import { digestOfFile } from "../lab/shared/storage/sync.ts";
 import { WriteBatches, type RoomStore } from "./store.ts";
 import { emptyRoom, isDuplicate, type Participant, type RoomEvent, type RoomState } from "./room/state.ts";
 import { applyEvent } from "./room/apply-event.ts";
@@ -195,9 +198,10 @@ export class Room {
   #mergeWork(participant: number, other: number, now: Date): void {
     const { participants } = this.#state;
     if (participant === other || !participants.has(participant) || !participants.has(other)) return;
-    const theirs = this.#store.work(other);
-    const joined = new Map([...theirs, ...mergeWork(theirs, this.#store.work(participant), now)]);
-    this.#store.changeWork(participant, Object.fromEntries(joined));
+    const change = new WorkChange(this.#store.work(other), now);
+    mergeWork(change, this.#store.work(participant), () => "newer");
+    const paths = [...change.files.keys()].filter(isWorkPath);
+    this.#store.changeWork(participant, Object.fromEntries(paths.map((path) => [path, change.text(path)])));
     this.#store.giveKeys(other, participant);
   }
 
@@ -235,11 +239,27 @@ export class Room {
     return this.#store.workSizes(participant.id);
   }
 
+  /**
+   * Writes the files only if none has changed since the sender saw it, so that no device overwrites another's work.
+   *
+   * @param bases the digest that the sender has seen of each file. It has none for a new file.
+   * @returns whether the files were written.
+   */
   async changeWork(
-    participant: Participant,
+    { id }: Participant,
     changes: Readonly<Record<string, string | null>>,
-  ): Promise<void> {
-    await this.#batches.write(() => this.#store.changeWork(participant.id, changes));
+    bases: Readonly<Record<string, string | undefined>> = {},
+  ): Promise<boolean> {
+    let isCurrent = false;
+    await this.#batches.write(() => {
+      isCurrent = Object.entries(changes).every(([path, text]) => {
+        const stored = this.#store.workFile(id, path) ?? null;
+        // A request may be sent again after its reply was lost.
+        return stored === text || digestOfFile(stored) === bases[path];
+      });
+      if (isCurrent) this.#store.changeWork(id, changes);
+    });
+    return isCurrent;
   }
 
   /** Waits until the audience's view differs from `version`, or until the timeout in milliseconds expires. */

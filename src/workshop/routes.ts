@@ -4,6 +4,7 @@ import * as v from "valibot";
 import { loadExercise } from "../judge/core/index.ts";
 import { type NameTaken, type NewKey, roomHeader, type SequencedAction } from "../lab/host/room.ts";
 import { HttpError } from "../lab/server/http.ts";
+import { digestOfFile, digestOfWork } from "../lab/shared/storage/sync.ts";
 import { currentChoice } from "../lab/shared/cells.ts";
 import type { CourseQuestions } from "./plan.ts";
 import type { Room } from "./room.ts";
@@ -152,14 +153,17 @@ function addParticipantRoutes(app: FastifyInstance, room: Room, limits: Limits):
     return { ok: true, leftOut: problems.filter((problem) => problem !== null) };
   });
 
-  app.get("/room/work", async (request) => ({
-    files: Object.fromEntries(room.work(participantOf(room, request))),
-  }));
+  app.get<{ Querystring: { readonly unless?: unknown } }>("/room/work", async (request) => {
+    const work = room.work(participantOf(room, request));
+    const digests = Object.fromEntries([...work].map(([path, text]) => [path, digestOfFile(text)]));
+    // A device asks whenever it wakes, and usually has everything already.
+    return { files: request.query.unless === digestOfWork(digests) ? null : Object.fromEntries(work) };
+  });
 
   // JSON escaping can double the size of a file.
   app.put("/room/work", { bodyLimit: 2 * limits.work + 1_000 }, async (request) => {
     const participant = participantOf(room, request);
-    const { files } = readBody(workRequest, request.body);
+    const { files, bases } = readBody(workRequest, request.body);
     const changed = Object.entries(files).map(
       ([path, text]) => [path, Buffer.byteLength(text ?? "")] as const,
     );
@@ -170,7 +174,8 @@ function addParticipantRoutes(app: FastifyInstance, room: Room, limits: Limits):
         413,
         "Your work exceeds the room’s size limit, so it is saved only in this browser.",
       );
-    await room.changeWork(participant, files);
+    if (!(await room.changeWork(participant, files, bases)))
+      throw new HttpError(409, "Another device has changed your work in the meantime.");
     return { ok: true };
   });
 }

@@ -138,6 +138,11 @@ export class RoomStore {
     return this.#pairs("SELECT path, text FROM work WHERE participant = ?", participant);
   }
 
+  workFile(participant: number, path: string): string | undefined {
+    const query = "SELECT path, text FROM work WHERE participant = ? AND path = ?";
+    return this.#pairs<string, string>(query, participant, path).get(path);
+  }
+
   /** How many bytes each file of a participant's work has, by path. */
   workSizes(participant: number): ReadonlyMap<string, number> {
     return this.#pairs("SELECT path, octet_length(text) FROM work WHERE participant = ?", participant);

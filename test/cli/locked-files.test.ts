@@ -13,8 +13,8 @@ import { layOut, updateUntouched } from "../../src/judge/study/stubs.ts";
 import { ProjectConfigs } from "../../src/kernel/project/index.ts";
 import type { CheckLine } from "../../src/lab/host/exercises.ts";
 import { startLab } from "../../src/lab/server/index.ts";
-import { OwnNotebooks } from "../../src/lab/server/lessons/own-notebooks.ts";
-import { CopiesOnDisk } from "../../src/lab/server/work-folder.ts";
+import { notebooksOnDisk } from "../../src/lab/server/lessons/own-notebooks.ts";
+import { WorkFolder } from "../../src/lab/server/storage/folder.ts";
 import { fileLimits, readBytesSync, readStored } from "../../src/platform/files/index.ts";
 import { writeFiles as writeSite } from "../../src/site/write-files.ts";
 import { SourceFiles } from "../../src/tools/protocol-file/source-files.ts";
@@ -148,7 +148,7 @@ describe("a locked file", { ...needsLocks, concurrent: true, timeout: 60_000 }, 
 
   it("keeps the list of the user's notebooks", async () => {
     const [work, mine, lessons] = [folderWith(), folderWith(), folderWith()];
-    const restart = () => new OwnNotebooks(new CopiesOnDisk(work), lessons).calls;
+    const restart = () => notebooksOnDisk(new WorkFolder(work), lessons).calls;
     await restart().createNotebook(join(mine, "first"));
     const notebooks = await leavesAlone(join(work, "own-notebooks.json"), async () => {
       const calls = restart();

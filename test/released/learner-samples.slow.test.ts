@@ -9,7 +9,9 @@ import { copyCourse } from "../../src/jupyter/commands/jupyter/copies.ts";
 import { weightsFor } from "../../src/grader/course/checks.ts";
 import { answersIn, choicesFrom, walkThrough } from "../../src/lab/client/player/walk.ts";
 import { Catalogue } from "../../src/lab/server/lessons/catalogue.ts";
-import { CopiesOnDisk, openWork, saveWork } from "../../src/lab/server/work-folder.ts";
+import { parseNotebook } from "../../src/kernel/ipynb/index.ts";
+import { importWork } from "../../src/lab/shared/storage/transfer.ts";
+import { WorkFolder } from "../../src/lab/server/storage/folder.ts";
 import { gameCodec } from "../../src/lab/shared/game-answers.ts";
 import { WorkingCopies } from "../../src/lab/shared/working-copies.ts";
 import { checkedText, checkFile } from "../../src/judge/study/index.ts";
@@ -73,7 +75,7 @@ describe.each(recordings)("from release $release", ({ release, gameCell, rewordi
       const [before, after] = rewording;
       const corrected = textOf(released, `${name}.ipynb`).replaceAll(before, after);
       const course = writeFiles(folderOfTest(), { [`${name}.ipynb`]: corrected });
-      const { cells } = await new WorkingCopies(new CopiesOnDisk(work), new Catalogue(course)).calls.lesson(
+      const { cells } = await new WorkingCopies(new WorkFolder(work), new Catalogue(course)).calls.lesson(
         name,
       );
       const cell = cells.find(({ id }) => id === gameCell);
@@ -89,27 +91,37 @@ describe.each(recordings)("from release $release", ({ release, gameCell, rewordi
     },
   );
 
-  it("JupyterLab's copy is kept if it was edited, and gets its figures otherwise", async () => {
+  it("JupyterLab's copies are updated, and the edited one keeps its edit and has a backup", async () => {
+    const sourcesOf = (text: string) => parseNotebook(text, "the copy").cells.map(({ source }) => source);
+    const fresh = folderOfTest();
     const edited = textOf(work, "notebooks/00-welcome.ipynb");
-    await copyCourse({ ...foldersIn(work), kernel: ownSpec() });
-    expect(textOf(work, "notebooks/00-welcome.ipynb")).toBe(edited);
+    for (const folder of [work, fresh]) await copyCourse({ ...foldersIn(folder), kernel: ownSpec() });
+    const [updated, course] = [work, fresh].map((folder) =>
+      sourcesOf(textOf(folder, "notebooks/00-welcome.ipynb")),
+    );
+    const own = updated!.filter((source) => !course!.includes(source));
+    expect(own).toHaveLength(1);
+    expect(sourcesOf(edited)).toContain(own[0]);
+    expect(course!.filter((source) => !updated!.includes(source)).length).toBeLessThanOrEqual(1);
+    const backups = readdirSync(join(work, "backups")).filter((name) => name.includes("-jupyter-"));
+    expect(backups.map((name) => textOf(work, "backups", name))).toEqual([edited]);
     expect(textOf(work, "notebooks/01-bmc-meeting.ipynb")).toContain("image/png");
   });
 
   it("a work file carries the saved failure and JupyterLab's edited copy, and backs up what they replace", async () => {
-    const { text, problems } = await saveWork(foldersIn(work));
+    const { text, problems } = await new WorkFolder(work).export();
     const other = writeFiles(folderOfTest(), { "failures/kv-server.json": "mine" });
     await copyCourse({ ...foldersIn(other), kernel: ownSpec() });
     writeFileSync(join(other, "notebooks/00-welcome.ipynb"), "my lesson");
-    const opened = await openWork(foldersIn(other), text);
+    const opened = await importWork(new WorkFolder(other).work, text);
 
     const carried = ["failures/kv-server.json", "notebooks/00-welcome.ipynb"];
     expect([...problems, ...opened.problems]).toEqual([]);
     expect(opened.changed.filter((path) => /^(?:failures|notebooks)/.test(path))).toEqual(carried);
     for (const path of carried) expect(textOf(other, path)).toBe(textOf(work, path));
     expect(textOf(other, "failures/kv-server.attempt-1.json")).toBe("mine");
-    expect(readdirSync(join(other, "backups")).map((name) => textOf(other, "backups", name))).toEqual([
+    expect(readdirSync(join(other, "backups")).map((name) => textOf(other, "backups", name))).toContain(
       "my lesson",
-    ]);
+    );
   });
 });

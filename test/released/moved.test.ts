@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { readNotebook, writeNotebook, type Cell, type Notebook } from "../../src/kernel/ipynb/index.ts";
 import { Catalogue } from "../../src/lab/server/lessons/catalogue.ts";
 import { lessonCells, ourMetadata } from "../../src/lab/shared/cells.ts";
-import { CopiesOnDisk } from "../../src/lab/server/work-folder.ts";
+import { WorkFolder } from "../../src/lab/server/storage/folder.ts";
 import { WorkingCopies } from "../../src/lab/shared/working-copies.ts";
 
 /**
@@ -23,7 +23,7 @@ beforeEach(async () => {
   await cp(stored, join(folder, "work"), { recursive: true });
   await mkdir(join(folder, "lessons"));
   catalogue = new Catalogue(join(folder, "lessons"));
-  copies = new WorkingCopies(new CopiesOnDisk(join(folder, "work")), catalogue);
+  copies = new WorkingCopies(new WorkFolder(join(folder, "work")), catalogue);
 });
 afterEach(async () => rm(folder, { recursive: true }));
 
@@ -89,7 +89,7 @@ describe("the learner's work in a section that has moved to another lesson", () 
 
   it("is migrated on opening, without writing to disk", async () => {
     await expectMoved();
-    expect(await new CopiesOnDisk(join(folder, "work")).read("07b-reads")).toBeNull();
+    expect(await new WorkFolder(join(folder, "work")).read("07b-reads")).toBeNull();
   });
 
   it("is migrated even if the old lesson was opened and saved first", async () => {

@@ -14,7 +14,7 @@ import { readProgress } from "../../src/judge/study/index.ts";
 import { subjectNamed } from "../../src/tools/verify/whole-protocols.ts";
 import { parseRecording, playIn, registerPaxos } from "../../src/tools/verify/index.ts";
 import { explorer, type SavedSearch } from "../../src/engine/check/index.ts";
-import { CopiesOnDisk } from "../../src/lab/server/work-folder.ts";
+import { WorkFolder } from "../../src/lab/server/storage/folder.ts";
 import { WorkingCopies } from "../../src/lab/shared/working-copies.ts";
 import { workingCopy } from "../../src/lab/shared/merge.ts";
 
@@ -40,7 +40,7 @@ describe("files saved by the first release", () => {
 
   it("a working copy keeps its text, outputs and added cells", async () => {
     const lesson = { slug: "my-lesson", digest: "of a later version" };
-    const copy = workingCopy((await new CopiesOnDisk(folder).read(lesson.slug))!, lesson);
+    const copy = workingCopy((await new WorkFolder(folder).read(lesson.slug))!, lesson);
     expect(copy.lessonChanged).toBe(true);
     expect(lessonCells(copy.notebook)).toEqual([
       { kind: "markdown", id: "title", source: "# A short lesson\n\nMy note: ₹500 crore." },
@@ -69,7 +69,7 @@ describe("files saved by the first release", () => {
   it("a working copy of a changed lesson keeps the learner's edits and updates the rest", async () => {
     const catalogue = new Catalogue(join(packageRoot, "notebooks"));
     const lesson = await catalogue.read("00-welcome");
-    const copy = await new WorkingCopies(new CopiesOnDisk(folder), catalogue).open(lesson);
+    const copy = await new WorkingCopies(new WorkFolder(folder), catalogue).open(lesson);
     const mine = /corporators = 24;|corporators \* 2|My note/;
     const texts = copy!.notebook.cells.map(({ source }) => source);
     expect(texts.filter((text) => mine.test(text))).toHaveLength(3);

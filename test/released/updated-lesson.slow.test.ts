@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeEach, describe, expect, it } from "vitest";
 import { Catalogue } from "../../src/lab/server/lessons/catalogue.ts";
-import { CopiesOnDisk } from "../../src/lab/server/work-folder.ts";
+import { WorkFolder } from "../../src/lab/server/storage/folder.ts";
 import { WorkingCopies } from "../../src/lab/shared/working-copies.ts";
 import { folderOfTest } from "../support/folders.ts";
 import { needs, whyNoHistory } from "../support/needs.ts";
@@ -14,13 +14,13 @@ const slug = "12-notes-on-trial";
 
 describe("a lesson that release 28cd3314 has updated", needs(whyNoHistory("28cd3314")), () => {
   let folder: string;
-  let store: CopiesOnDisk;
+  let store: WorkFolder;
   let course: Catalogue;
   beforeEach(async () => {
     folder = folderOfTest();
     await unpackSamples("28cd3314", folder);
     await writeReleased("28cd3314", join(folder, "course"));
-    store = new CopiesOnDisk(join(folder, "updated"));
+    store = new WorkFolder(join(folder, "updated"));
     course = new Catalogue(join(folder, "course"));
   });
 

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import type { FastifyInstance } from "fastify";
 import { afterEach, beforeEach, describe, expect, it, test } from "vitest";
 import type { InstructorView, Joined, InstructorCommand } from "../../src/lab/host/room.ts";
+import { digestOfFile, digestOfWork } from "../../src/lab/shared/storage/sync.ts";
 import { codeIn } from "../../src/lab/shared/room-links.ts";
 import { addRoomRoutes, type Limits } from "../../src/workshop/routes.ts";
 import type { Room } from "../../src/workshop/room.ts";
@@ -55,6 +56,21 @@ describe("the workshop API", () => {
     expect((await ask("POST", "instructor/link", key, { participant: 1 })).status).toBe(401);
     expect((await ask("GET", "projector", key)).status).toBe(401);
     expect((await ask("POST", "instructor/moves", key, { kind: "timer", minutes: 1 })).status).toBe(401);
+  });
+
+  it("refuses to replace a version of a file that the sender has not seen", async () => {
+    const [key, path] = [await keyFor("Asha"), "exercises/acceptor/acceptor.ts"];
+    const put = async (text: string, seen?: string) =>
+      (await ask("PUT", "work", key, { files: { [path]: text }, bases: { [path]: digestOfFile(seen) } }))
+        .status;
+    expect([await put("first"), await put("first"), await put("laptop", "first")]).toEqual([200, 200, 200]);
+    expect([await put("phone", "first"), await put("phone")]).toEqual([409, 409]);
+    const unless = async (text: string) =>
+      (await ask("GET", `work?unless=${digestOfWork({ [path]: digestOfFile(text) })}`, key)).json();
+    expect([await unless("first"), await unless("laptop")]).toEqual([
+      { files: { [path]: "laptop" } },
+      { files: null },
+    ]);
   });
 
   it("keeps the work of each participant apart", async () => {
@@ -151,11 +167,11 @@ describe("the workshop API", () => {
     await app.close();
     await open({ people: 1, work: 1_000, reports: 1_000 });
     const key = await keyFor("Asha");
-    const save = async (path: string, length: number): Promise<number> =>
-      (await ask("PUT", "work", key, { files: { [path]: "x".repeat(length) } })).status;
+    const save = async (path: string, length: number, bases = {}): Promise<number> =>
+      (await ask("PUT", "work", key, { files: { [path]: "x".repeat(length) }, bases })).status;
     expect([await save("a.ts", 600), await save("b.ts", 600)]).toEqual([200, 413]);
     // What takes the place of something else counts alone.
-    expect(await save("a.ts", 900)).toBe(200);
+    expect(await save("a.ts", 900, { "a.ts": digestOfFile("x".repeat(600)) })).toBe(200);
     const question = "?".repeat(300);
     const sent = [1, 2, 3].map(async (number) => ask("POST", "reports", key, hand(question, number)));
     expect((await Promise.all(sent)).map(({ status }) => status)).toEqual([200, 200, 413]);

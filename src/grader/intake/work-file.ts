@@ -1,5 +1,5 @@
 /** Reads the file into which the site saves all of a learner's work, which students hand in as it is. */
-import { decodeText, filesInWorkFile, workFormat } from "../../platform/files/index.ts";
+import { decodeText, parseWorkFile, workFormat } from "../../platform/files/index.ts";
 import { asUnreadable, IntakeProblem, type Entry } from "./entry.ts";
 import { isWorkFile } from "./naming.ts";
 
@@ -30,7 +30,7 @@ export function solutionsInWorkFile(file: Entry, bytes: Uint8Array): readonly En
 
 function parse(bytes: Uint8Array, name: string): Readonly<Record<string, unknown>> {
   try {
-    return filesInWorkFile(decodeText(bytes).text, name);
+    return parseWorkFile(decodeText(bytes).text, name).files;
   } catch (cause) {
     throw new IntakeProblem((cause as Error).message, { cause });
   }

@@ -146,42 +146,18 @@ export type ExerciseFiles = Readonly<Record<string, string>>;
 const noteName = ".handed-out.json";
 
 /** The digest of the version of this file that was handed out, if its folder has a readable record of it. */
-export const recordedDigestOf = async (file: string): Promise<string | undefined> => {
+const recordedDigestOf = async (file: string): Promise<string | undefined> => {
   const note = await noteIn(dirname(file));
   return note instanceof AccessError ? undefined : note?.[basename(file)];
 };
 
-/** How to tell whether the learner has edited a kind of file. */
-export interface Comparison {
-  /** What to record about a text that is handed out. */
-  readonly digestOf: (text: string) => string;
-  /** @param recorded the digest of the version from which the copy was made, if it is known. */
-  readonly stateOf: (
-    copy: string,
-    text: string,
-    recorded: string | undefined,
-  ) => "current" | "outdated" | "edited";
-}
-
-export const digestOf = (text: string): string => textDigest(text).slice(0, 8);
+const digestOf = (text: string): string => textDigest(text).slice(0, 8);
 
 const wasHandedOut = (text: string, recorded: string | undefined): boolean =>
   recorded === digestOf(text) || isOfCourse(text);
 
-const byText: Comparison = {
-  digestOf,
-  stateOf(copy, text, recorded) {
-    if (digestOf(copy) === digestOf(text)) return "current";
-    return wasHandedOut(copy, recorded) ? "outdated" : "edited";
-  },
-};
-
 /** Overwrites each unedited file with its current version, and records the new digests. */
-export async function updateUntouched(
-  folder: string,
-  files: ExerciseFiles,
-  comparison = byText,
-): Promise<void> {
+export async function updateUntouched(folder: string, files: ExerciseFiles): Promise<void> {
   const before = await noteIn(folder);
   if (before instanceof AccessError) {
     process.stderr.write(`paxoslab: ${before.message} The files beside it are not updated this time.\n`);
@@ -196,9 +172,11 @@ export async function updateUntouched(
     // An unreadable file may have been edited, so it keeps its contents and its digest.
     const here = await readText(file).catch(() => null);
     if (here === null) continue;
-    const state = comparison.stateOf(here, text, note[name]);
-    if (state === "outdated") await writeAtomically(file, text);
-    if (state !== "edited") note[name] = comparison.digestOf(text);
+    if (here !== text) {
+      if (!wasHandedOut(here, note[name])) continue;
+      await writeAtomically(file, text);
+    }
+    note[name] = digestOf(text);
   }
   if (!isDeepStrictEqual(note, before))
     await writeAtomically(join(folder, noteName), `${JSON.stringify(note)}\n`);

@@ -25,3 +25,4 @@ export { limitNesting } from "./html/nesting.ts";
 export { levelIn, type Translated, type Translation, translated } from "./lesson.ts";
 export { parseNotebook } from "./parse.ts";
 export { serializeNotebook } from "./serialize.ts";
+export { NotebookFormatError } from "./parse.ts";

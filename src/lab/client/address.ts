@@ -1,4 +1,5 @@
 import type { CourseLocation } from "../host/room.ts";
+import { ownPrefix } from "../shared/storage/paths.ts";
 import { linkedSource, sourceRoute } from "../shared/linked-sources.ts";
 
 /** The base path of a static site, from the root element's `data-base`. Undefined in the local lab. */
@@ -19,13 +20,20 @@ const trailingSlash = sitePath === undefined ? "" : "/";
 /** The URL of the start page. */
 export const homeUrl = sitePath ?? labPath;
 
+/** What the page's work belongs to: the lab's work folder, or the site, of which an origin may have several. */
+export const workId = globalThis.document?.documentElement.dataset["work"] ?? homeUrl;
+
 /** The URL of a lesson. A slug can be any file name, including spaces, `#`, `%` and non-Latin scripts. */
-export const lessonUrl = (slug: string): string =>
-  `${homeUrl}lessons/${encodeURIComponent(slug)}${trailingSlash}`;
+export function lessonUrl(slug: string, query = ""): string {
+  // A static site has no page for a notebook that its author did not know.
+  if (isSite && slug.startsWith(ownPrefix))
+    return `${homeUrl}notebook/?name=${encodeURIComponent(slug.slice(1))}${query && `&${query}`}`;
+  return `${homeUrl}lessons/${encodeURIComponent(slug)}${trailingSlash}${query && `?${query}`}`;
+}
 
 /** The URL of one of the learner's earlier copies of a lesson. */
 export const earlierCopyUrl = (slug: string, name: string): string =>
-  `${lessonUrl(slug)}?copy=${encodeURIComponent(name)}`;
+  lessonUrl(slug, `copy=${encodeURIComponent(name)}`);
 
 /** The base URL for images that notebooks reference by relative path. */
 export const imagesUrl = sitePath === undefined ? `${labPath}lab/files/` : `${sitePath}notebooks/`;
@@ -33,8 +41,10 @@ export const imagesUrl = sitePath === undefined ? `${labPath}lab/files/` : `${si
 /** The URL of the sandboxed frame for HTML outputs with scripts. */
 export const frameUrl = sitePath === undefined ? `${labPath}lab/frame` : `${sitePath}frame.html`;
 
-/** The slug in a lesson's URL path, or null for any other path. */
-export function lessonSlugIn(path: string): string | null {
+/** The slug in a lesson's URL path and query, or null for any other page. */
+export function lessonSlugIn(path: string, query = ""): string | null {
+  if (isSite && /^notebook\/?$/.test(relativePath(path)))
+    return ownPrefix + (new URLSearchParams(query).get("name") ?? "");
   const name = /^lessons\/([^/]+)\/?$/.exec(relativePath(path))?.[1];
   return name === undefined ? null : decoded(name);
 }
@@ -93,7 +103,6 @@ export function locationUrl(
   { kind, slug, section }: Omit<CourseLocation, "title">,
   mode?: "present",
 ): string {
-  const query = mode === undefined ? "" : `?${mode}`;
   if (kind === "exercise") return exerciseUrl(slug);
-  return `${lessonUrl(slug)}${query}${section === "" ? "" : `#${section}`}`;
+  return `${lessonUrl(slug, mode)}${section === "" ? "" : `#${section}`}`;
 }

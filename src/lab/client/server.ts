@@ -23,6 +23,7 @@ export interface RequestOptions {
   readonly body?: object | undefined;
   /** A bearer token, for servers that do not use a cookie. */
   readonly key?: string | undefined;
+  readonly headers?: Readonly<Record<string, string>> | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -54,9 +55,10 @@ export class Server {
   async send(
     method: string,
     path: string,
-    { body, key, signal: abort }: RequestOptions = {},
+    { body, key, headers: more, signal: abort }: RequestOptions = {},
   ): Promise<Response> {
     const headers = {
+      ...more,
       ...(body !== undefined && { "content-type": "application/json" }),
       ...(key !== undefined && { authorization: `Bearer ${key}` }),
     };

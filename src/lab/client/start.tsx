@@ -12,6 +12,7 @@ import {
 } from "./ui/loading.tsx";
 import { useState, useErrorBoundary } from "preact/hooks";
 import { exerciseSlugIn, isGamePath, isPresenting, lessonSlugIn, lessonUrl } from "./address.ts";
+import { describeSafety, drafts } from "./model/drafts.ts";
 import { HomePage } from "./home/home-page.tsx";
 import "@fontsource-variable/source-sans-3/wght.css";
 import "@fontsource-variable/jetbrains-mono/wght.css";
@@ -50,6 +51,7 @@ export function start(host: PageHost, gate = openGate): void {
     </HostProvider>,
     root,
   );
+  addEventListener("beforeunload", drafts.confirmClosing);
   // A page restored from the back/forward cache has lost its connections.
   addEventListener("pageshow", (event) => {
     if (event.persisted) location.reload();
@@ -59,15 +61,17 @@ export function start(host: PageHost, gate = openGate): void {
 /** The router: the start page, /lessons/<slug>, /exercises/<slug> and /evening. */
 function App({ gate: Gate }: { readonly gate: Gate }) {
   const [path, setPath] = useState(location.pathname);
+  const [query, setQuery] = useState(location.search);
   const [isDeck, setIsDeck] = useState(isPresenting);
   const follow = (): void => {
     setPath(location.pathname);
+    setQuery(location.search);
     setIsDeck(isPresenting());
   };
   useListeners((signal) => addEventListener("popstate", follow, { signal }), []);
   useFocusRecovery();
   const { isDeckClosed } = useHost();
-  const [lesson, exercise] = [lessonSlugIn(path), exerciseSlugIn(path)];
+  const [lesson, exercise] = [lessonSlugIn(path, query), exerciseSlugIn(path)];
   if (lesson !== null && isDeck)
     return isDeckClosed ? (
       <ClosedDeck slug={lesson} />
@@ -163,7 +167,7 @@ function ErrorBoundary({ children }: { readonly children: ComponentChildren }) {
   return (
     <BarePage>
       <LoadError
-        message={`The lab ran into an unexpected error. Your work is safe. (${(error as Error).message})`}
+        message={`The lab ran into an unexpected error. ${describeSafety()} (${(error as Error).message})`}
         retry={() => location.reload()}
       />
     </BarePage>

@@ -13,7 +13,7 @@ export function addWorkCommand(program: Command): void {
     .addHelpText("afterAll", workExitCode.inHelp);
   work
     .command("save")
-    .description("save your lessons, solutions, saved failures and progress to one file")
+    .description("save your lessons, notebooks, solutions, saved failures and progress to one file")
     .argument("<file>", "the file to write, such as paxoslab-work.json")
     .option("--work <folder>", "your work folder, as for paxoslab lab")
     .action(async (file: string, { work: folder }: WorkFlags) => {
@@ -22,7 +22,7 @@ export function addWorkCommand(program: Command): void {
     });
   work
     .command("open")
-    .description("import saved work, keeping a backup of each file that it replaces")
+    .description("import saved work; a file is replaced only by a newer version, and after a backup")
     .argument("<file>", "a file saved by `paxoslab work save` or by a course site")
     .option("--work <folder>", "your work folder, as for paxoslab lab")
     .action(async (file: string, { work: folder }: WorkFlags) => {

@@ -25,12 +25,15 @@ export interface Calls extends Omit<
   readonly completePath: NotebookFiles["complete"];
   readonly openNotebook: NotebookFiles["open"];
   readonly createNotebook: NotebookFiles["create"];
+  readonly renameNotebook: NotebookFiles["rename"];
+  readonly duplicateNotebook: NotebookFiles["duplicate"];
+  readonly notebookText: NotebookFiles["text"];
   readonly complete: WithSlug<Language["complete"]>;
   readonly inspect: WithSlug<Language["inspect"]>;
   readonly problems: WithSlug<Language["problems"]>;
 }
 
-export type BodyField = "text" | "revision" | "cells" | "nth" | "cursor" | "path" | "levels";
+export type BodyField = "text" | "revision" | "cells" | "nth" | "cursor" | "path" | "levels" | "id";
 
 export interface Route {
   readonly method: "GET" | "POST" | "PUT";
@@ -59,6 +62,8 @@ export const routes: Readonly<Record<keyof Calls, Route>> = {
   slides: { method: "GET", path: `${lesson}/slides` },
   saveLesson: { method: "PUT", path: lesson, body: "save" },
   keepCells: { method: "POST", path: `${lesson}/backups`, body: ["cells"], result: "backup" },
+  offerCells: { method: "POST", path: `${lesson}/other`, body: ["cells"] },
+  settleLesson: { method: "POST", path: `${lesson}/settled`, body: ["id"] },
   earlierCopy: { method: "GET", path: `${lesson}/backups/:name` },
   definition: { method: "GET", path: `${lesson}/definitions/:name` },
   resetLesson: { method: "POST", path: `${lesson}/reset` },
@@ -69,6 +74,8 @@ export const routes: Readonly<Record<keyof Calls, Route>> = {
   solution: { method: "GET", path: `${exercise}/solution` },
   saveSolution: { method: "PUT", path: `${exercise}/solution`, body: ["text", "revision"] },
   keepAttempt: { method: "POST", path: `${exercise}/attempts`, body: ["text"] },
+  offerAttempt: { method: "POST", path: `${exercise}/other`, body: ["text"] },
+  settleSolution: { method: "POST", path: `${exercise}/settled`, body: ["id"] },
   attempt: { method: "GET", path: `${exercise}/attempts/:name`, result: "text" },
   reference: { method: "POST", path: `${exercise}/reference`, result: "text" },
   noteHint: { method: "POST", path: `${exercise}/hints`, body: ["nth"] },
@@ -81,4 +88,15 @@ export const routes: Readonly<Record<keyof Calls, Route>> = {
   completePath: { method: "POST", path: "notebooks/paths", body: ["path"] },
   openNotebook: { method: "POST", path: "notebooks/open", body: ["path"], result: "slug" },
   createNotebook: { method: "POST", path: "notebooks/new", body: ["path"], result: "slug" },
+  renameNotebook: { method: "POST", path: "notebooks/:slug/name", body: ["path"], result: "slug" },
+  duplicateNotebook: {
+    method: "POST",
+    path: "notebooks/:slug/copies",
+    body: ["path", "cells"],
+    result: "slug",
+  },
+  notebookText: { method: "POST", path: "notebooks/:slug/text", body: ["cells"], result: "text" },
 };
+
+/** The header in which a page names the work folder that it belongs to, in the form of `encodeURIComponent`. */
+export const workHeader = "paxoslab-work";

@@ -55,6 +55,8 @@ export interface Solution {
   readonly revision: string | null;
   /** Where it is stored, for display. */
   readonly place: string;
+  /** A version that was set aside, which the learner has yet to take or dismiss. */
+  readonly other?: { readonly id: string; readonly text: string };
 }
 
 export interface Attempt {

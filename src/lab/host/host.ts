@@ -1,6 +1,7 @@
 import type { StageProgress } from "../../judge/core/index.ts";
 import type { StoredOutputs } from "../../kernel/ipynb/index.ts";
 import type { LevelResults } from "../shared/level-results.ts";
+import type { NotTaken } from "../shared/storage/not-taken.ts";
 import type { Attempt, CheckReply, Exercise, JudgedCase, Solution } from "./exercises.ts";
 import type { Language, Kernel, KernelListener } from "./kernel.ts";
 import type {
@@ -36,6 +37,10 @@ export interface PageHost {
   saveLesson(slug: string, save: SaveRequest): Promise<SaveOutcome>;
   /** Backs up cells that are about to be replaced. @returns the backup's path. */
   keepCells(slug: string, cells: readonly LessonCell[]): Promise<string>;
+  /** Backs up cells, which then come with the lesson as its `other` version. */
+  offerCells(slug: string, cells: readonly LessonCell[]): Promise<void>;
+  /** Stops offering a lesson's `other` version. It stays in its backup. */
+  settleLesson(slug: string, id: string): Promise<void>;
   /** Reads an earlier copy of a lesson, or returns null if there is none. @param name its name, or `latest`. */
   earlierCopy(slug: string, name: string): Promise<EarlierCopy | null>;
   /** Finds a cell that declares a name missing from the working copy. Returns null if there is none. */
@@ -58,6 +63,10 @@ export interface PageHost {
   saveSolution(slug: string, text: string, revision: string | null): Promise<SolutionSaved>;
   /** Saves a text as an earlier attempt, unless it already is one. @returns all attempts. */
   keepAttempt(slug: string, text: string): Promise<readonly Attempt[]>;
+  /** Like `keepAttempt`, and the text then comes with the solution as its `other` version. */
+  offerAttempt(slug: string, text: string): Promise<readonly Attempt[]>;
+  /** Stops offering a solution's `other` version. @returns all attempts, of which it stays one. */
+  settleSolution(slug: string, id: string): Promise<readonly Attempt[]>;
   attempt(slug: string, name: string): Promise<string>;
   /** Judges the most recently saved solution. */
   check(slug: string, options: CheckOptions): Promise<CheckReply>;
@@ -78,23 +87,36 @@ export interface PageHost {
   /** Where work is stored. External editors can only open it if it is in files. */
   readonly keepsWorkIn: "files" | "browser";
   readonly work: WorkFiles;
-  /** Present only if the host has a file system. */
-  readonly notebooks?: NotebookFiles;
+  readonly notebooks: NotebookFiles;
 }
 
 /**
- * The user's own notebooks, in any folder. They are opened by slug like lessons, but saved in place. A path may be
- * absolute, start with `~`, or be relative to the folder in which the lab was started.
+ * The user's own notebooks. They are opened by slug like lessons, but saved in place. In the local lab they may be in any
+ * folder, and a path may be absolute, start with `~`, or be relative to the folder in which the lab was started. In a
+ * browser, a path is just a name. No method replaces a file.
  */
 export interface NotebookFiles {
-  /** The previously opened notebooks that still exist, most recent first. */
-  recent(): Promise<readonly { readonly slug: string; readonly path: string }[]>;
+  /** The notebooks that the user has opened or created and that still exist, most recent first. */
+  recent(): Promise<readonly ListedNotebook[]>;
   /** The folders and notebooks whose paths begin with `path`. */
   complete(path: string): Promise<readonly string[]>;
   /** @returns the slug. */
   open(path: string): Promise<string>;
-  /** Never replaces a file. @returns the slug. */
+  /** @returns the slug. */
   create(path: string): Promise<string>;
+  /** Renames a notebook within its folder. @returns the new slug. */
+  rename(slug: string, name: string): Promise<string>;
+  /** Saves a copy with these cells in the same folder. @returns its slug. */
+  duplicate(slug: string, name: string, cells: readonly LessonCell[]): Promise<string>;
+  /** The notebook's file as it would be with these cells. */
+  text(slug: string, cells: readonly LessonCell[]): Promise<string>;
+}
+
+interface ListedNotebook {
+  readonly slug: string;
+  readonly path: string;
+  /** Its name in a work file. */
+  readonly name: string;
 }
 
 /** Token login for a browser that is not, or is no longer, authenticated. */
@@ -107,7 +129,7 @@ export interface TokenLogin {
 /** Export and import of all the learner's work as a single file. */
 export interface WorkFiles {
   save(): Promise<SavedWork>;
-  /** Imports a work file, backing up whatever it replaces. */
+  /** Imports a work file, by the rules in shared/storage/merge-work.ts. */
   open(text: string): Promise<OpenedWork>;
   /** Whether browser storage is unavailable, so that the work is lost when the page closes. */
   readonly isLostWithPage?: boolean;
@@ -118,13 +140,17 @@ export interface WorkFiles {
 export interface SavedWork {
   /** The contents of the work file. */
   readonly text: string;
-  /** One message for each file that could not be read, or that is damaged and was exported as it is. */
+  /** How many files it holds. */
+  readonly count: number;
+  /** One message for each file that it lacks, or that is damaged and was exported as it is. */
   readonly problems: readonly string[];
 }
 
 export interface OpenedWork {
   /** The paths of the files that the import changed, such as `lessons/02-single-decree.ipynb`. */
   readonly changed: readonly string[];
+  /** The files that stayed as they were, although the work file has another version. */
+  readonly notTaken: readonly NotTaken[];
   /** One message for each file that could not be imported. */
   readonly problems: readonly string[];
 }

@@ -186,6 +186,8 @@ export interface Lesson {
   readonly errata?: readonly Erratum[];
   /** The file's path, if this is one of the user's own notebooks rather than a lesson. */
   readonly file?: string;
+  /** A version that was set aside, which the learner has yet to take or dismiss. */
+  readonly other?: { readonly id: string; readonly cells: readonly LessonCell[] };
 }
 
 /** One line of an update's notice: a kind of change, and the places that it concerns. */

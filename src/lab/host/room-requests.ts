@@ -87,7 +87,11 @@ export const joinRequest = v.strictObject({
 export type JoinRequest = v.InferInput<typeof joinRequest>;
 
 /** An upload of a participant's files, as contents by path. Null deletes a file. */
-export const workRequest = v.strictObject({ files: v.record(textUpTo(300), v.nullable(v.string())) });
+export const workRequest = v.strictObject({
+  files: v.record(textUpTo(300), v.nullable(v.string())),
+  /** The digests of the versions that the files replace. */
+  bases: v.optional(v.record(textUpTo(300), textUpTo(64))),
+});
 
 export const linkRequest = v.strictObject({ participant: count });
 

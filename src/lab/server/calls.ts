@@ -1,9 +1,15 @@
 import type { FastifyInstance } from "fastify";
 import { fileLimits } from "../../platform/files/index.ts";
-import { routes, type BodyField, type Calls } from "../host/calls.ts";
+import { routes, workHeader, type BodyField, type Calls } from "../host/calls.ts";
+import { HttpError } from "./http.ts";
 
-/** Registers a handler for each route in {@link routes}. */
-export function addCallRoutes(app: FastifyInstance, calls: Calls): void {
+/** Registers a handler for each route in {@link routes}. @param work the work folder. */
+export function addCallRoutes(app: FastifyInstance, calls: Calls, work: string): void {
+  // A page may stay open while the lab is restarted on the same port with another folder.
+  app.addHook("preHandler", async ({ headers: { [workHeader]: expected } }) => {
+    if (expected !== undefined && expected !== encodeURIComponent(work))
+      throw new HttpError(412, `The lab is now running with another work folder, ${work}.`);
+  });
   for (const name of Object.keys(routes) as readonly (keyof Calls)[]) {
     const { method, path, body: fields, result } = routes[name];
     const handle = calls[name] as (...values: unknown[]) => Promise<unknown>;
@@ -36,6 +42,10 @@ export function addCallRoutes(app: FastifyInstance, calls: Calls): void {
 const bodyLimits: Partial<Record<keyof Calls, number>> = {
   saveLesson: fileLimits.notebook.bytes,
   keepCells: fileLimits.notebook.bytes,
+  offerCells: fileLimits.notebook.bytes,
+  duplicateNotebook: fileLimits.notebook.bytes,
+  notebookText: fileLimits.notebook.bytes,
+  offerAttempt: fileLimits.text.bytes,
   saveSolution: fileLimits.text.bytes,
   keepAttempt: fileLimits.text.bytes,
   // Quoting the text for the request can double its length.
@@ -46,6 +56,7 @@ const bodyLimits: Partial<Record<keyof Calls, number>> = {
 const fieldSchemas: Readonly<Record<BodyField, object>> = {
   text: { type: "string" },
   revision: { type: ["string", "null"] },
+  id: { type: "string", maxLength: 64 },
   nth: { type: "integer" },
   cursor: { type: "integer" },
   path: { type: "string", maxLength: 4096 },

@@ -5,6 +5,7 @@ import type { FastifyInstance } from "fastify";
 import { notFoundMessage } from "../../platform/files/index.ts";
 import { framePolicy, reportHeight } from "../../kernel/ipynb/index.ts";
 import { packageRoot } from "../../judge/study/package-root.ts";
+import { escapeHtml } from "../../text/index.ts";
 import { licenceFiles } from "../host/licence-files.ts";
 import { HttpError, LabStartError } from "./http.ts";
 
@@ -27,9 +28,10 @@ const workerPolicy = "default-src 'none'; script-src 'self' 'unsafe-eval'";
  * Serves the built web UI. Assets are public, whereas pages require the token. All files are read at startup, so that a
  * rebuild does not remove chunks that an open page has yet to load.
  *
+ * @param work the work folder, to which a page's drafts belong.
  * @param prefix the URL prefix under which browsers see the lab.
  */
-export async function servePages(app: FastifyInstance, prefix = "/"): Promise<void> {
+export async function servePages(app: FastifyInstance, work: string, prefix = "/"): Promise<void> {
   const files = await readPage();
   const index = files.get("index.html")?.toString().replaceAll('="/assets/', `="${prefix}assets/`);
   if (index === undefined) {
@@ -52,7 +54,7 @@ export async function servePages(app: FastifyInstance, prefix = "/"): Promise<vo
       reply
         .type("text/html; charset=utf-8")
         .header("cache-control", "no-cache")
-        .send(index.replace("<html", `<html data-prefix="${prefix}"`)),
+        .send(index.replace("<html", () => `<html data-prefix="${prefix}" data-work="${escapeHtml(work)}"`)),
     );
   }
   for (const name of Object.values(licenceFiles)) {

@@ -21,8 +21,12 @@ import { Catalogue } from "./lessons/catalogue.ts";
 import { addContentsRoutes } from "./lessons/contents.ts";
 import { lessonCalls } from "./lessons/calls.ts";
 import { addCallRoutes } from "./calls.ts";
-import { OwnNotebooks } from "./lessons/own-notebooks.ts";
-import { openWork, saveWork, type WorkFolders, CopiesOnDisk } from "./work-folder.ts";
+import { notebooksOnDisk } from "./lessons/own-notebooks.ts";
+import type { Calls } from "../host/calls.ts";
+import { importWork } from "../shared/storage/transfer.ts";
+import type { WorkFolders } from "./storage/files.ts";
+import { WorkFolder } from "./storage/folder.ts";
+import type { NotebookList } from "./storage/notebook-list.ts";
 import { servePages } from "./pages.ts";
 import { addChannels } from "./kernels/websocket.ts";
 import { linkedSourceText } from "../../judge/study/linked-source.ts";
@@ -64,8 +68,9 @@ export async function buildServer(options: ServerOptions): Promise<FastifyInstan
     // Kernels run in the lessons folder, so they have to be told where the learner's work is.
     env: { PAXOSLAB_WORK: options.work, PAXOSLAB_EXERCISES: options.exercises, PAXOSLAB_FRONTEND: "lab" },
   });
-  const disk = new CopiesOnDisk(options.work);
-  const notebooks = new OwnNotebooks(disk, options.notebooks);
+  const disk = new WorkFolder(options.work, options.exercises);
+  const { notebooks } = disk;
+  const { own, calls: notebookCalls } = notebooksOnDisk(disk, options.notebooks);
   const sessions = new Sessions(registry, (path) => notebooks.folderOf(path.replace(/\.ipynb$/, "")));
 
   addSecurityHeaders(app);
@@ -79,27 +84,33 @@ export async function buildServer(options: ServerOptions): Promise<FastifyInstan
   app.addHook("onResponse", async (request, reply) => {
     if (request.routeOptions.config.page && reply.statusCode === 200) registry.prepare();
   });
-  await servePages(app, hub?.prefix);
+  await servePages(app, options.work, hub?.prefix);
   addKernelRoutes(app, registry);
 
   addSessionRoutes(app, sessions);
   const catalogue = new Catalogue(options.notebooks);
   const copies = new WorkingCopies(disk, catalogue);
   addContentsRoutes(app, { catalogue, disk, copies });
-  addCallRoutes(app, {
-    ...lessonCalls({ catalogue, disk, copies, notebooks, registry, sessions, exercises: options.exercises }),
-
-    ...exerciseCalls(app, options, hiddenSolutions),
-    ...notebooks.calls,
-    saveWork: async () => saveWork(options).then(({ text, problems }) => ({ text, problems })),
-    // Hold the write queue, so that no lesson is saved between the import's reads and its writes.
+  const calls: Calls = {
+    ...lessonCalls({
+      catalogue,
+      disk,
+      copies,
+      notebooks,
+      own,
+      registry,
+      sessions,
+      exercises: options.exercises,
+    }),
+    ...exerciseCalls(app, options, disk.work, hiddenSolutions),
+    ...notebookCalls,
+    saveWork: async () => disk.export(),
     openWork: async (text) =>
-      disk.writing
-        .run(async () => openWork(options, text))
-        .catch(({ message }: Error) => {
-          throw new HttpError(400, message);
-        }),
-  });
+      importWork(disk.work, text).catch(({ message }: Error) => {
+        throw new HttpError(400, message);
+      }),
+  };
+  addCallRoutes(app, calls, options.work);
   serveSources(app, hiddenSolutions);
   servePictures(app, options.notebooks, notebooks);
   return app;
@@ -131,7 +142,7 @@ const policy = "sandbox; default-src 'none'; style-src 'unsafe-inline'";
  * Serves the images that notebooks reference by relative path, and no other files. Paths are resolved against the
  * lessons folder or, with `?beside=SLUG`, against the folder of one of the user's own notebooks.
  */
-function servePictures(app: FastifyInstance, lessons: string, notebooks: OwnNotebooks): void {
+function servePictures(app: FastifyInstance, lessons: string, notebooks: NotebookList): void {
   type Picture = { Params: { readonly "*": string }; Querystring: { readonly beside?: string } };
   app.get<Picture>("/lab/files/*", { config: { linked: true } }, async ({ params, query }, reply) => {
     const path = params["*"];

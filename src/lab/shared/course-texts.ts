@@ -69,7 +69,7 @@ export const firstReleaseBase: MergeBase = {
   isOriginal: (_, source) => firstReleaseDigests.has(sourceDigest(source).slice(0, 8)),
 };
 
-const sourceDigest = (source: string): string => textDigest(source).slice(0, 16);
+export const sourceDigest = (source: string): string => textDigest(source).slice(0, 16);
 
 /** The first 8 hex digits of the SHA-256 of every cell text in the first release's lessons. */
 const firstReleaseDigests: ReadonlySet<string> = new Set(

@@ -227,7 +227,7 @@ export function copyAfterReset(
 }
 
 /** A working copy without any work in it. */
-const freshCopy = (lesson: LessonVersion): Notebook => withMergeBase(lesson, lesson.notebook);
+export const freshCopy = (lesson: LessonVersion): Notebook => withMergeBase(lesson, lesson.notebook);
 
 /** The notebook to store when the client saves these cells. @param now becomes `workedAt` if there is new work. */
 export function savedCopy(

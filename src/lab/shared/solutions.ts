@@ -4,91 +4,89 @@ import type { SolutionSaved } from "../host/host.ts";
 import { openedHints, untouched, type Progress } from "../../judge/study/progress-record.ts";
 import { recheckNotice, stricterTaskNotice } from "../../judge/study/stricter-judges.ts";
 import type { ExerciseSummary } from "../host/lessons.ts";
+import type { WorkChange } from "./storage/change.ts";
+import { solutionPath, stemOf } from "./storage/paths.ts";
+import type { WorkStore } from "./storage/store.ts";
 
-/** Storage for exercise files, on disk or in the browser. A file is identified by its exercise's slug and its name. */
-export interface SolutionFiles {
+/** What a host knows about an exercise's file. */
+interface ExerciseFiles {
   /** Describes where the solution is stored, for display. */
   readonly place: (slug: string) => string;
   /** The starter code. */
   readonly stub: (slug: string) => Promise<string>;
-  /** Returns null if the file does not exist. */
-  readonly read: (slug: string, name: string) => Promise<string | null>;
-  /** All files of an exercise, with their modification times. */
-  readonly list: (slug: string) => Promise<readonly Attempt[]>;
-  /** An atomic read-modify-write. `decide` maps the current text to the new one, or to null to write nothing. */
-  readonly write: (
-    slug: string,
-    name: string,
-    decide: (before: string | null) => string | null,
-  ) => Promise<void>;
 }
 
-/** The learner's solutions, and the earlier attempts that are saved before a solution is replaced. */
+/** The learner's solutions, and their backups, which are called attempts. */
 export class Solutions {
-  readonly #files: SolutionFiles;
+  readonly #work: WorkStore;
+  readonly #files: ExerciseFiles;
 
-  constructor(files: SolutionFiles) {
+  constructor(work: WorkStore, files: ExerciseFiles) {
+    this.#work = work;
     this.#files = files;
   }
 
   /** Returns the stub if there is no file yet, so that viewing an exercise does not start it. */
   async read(slug: string): Promise<Solution> {
-    const text = await this.#files.read(slug, `${slug}.ts`);
-    return this.#solution(slug, text, await this.#files.stub(slug));
+    const stub = await this.#files.stub(slug);
+    return this.#work.peek(solutionPath(slug), (change) => this.#solution(slug, change, stub));
   }
 
   /** Writes the text if the file is still at revision `base`, and reports a conflict otherwise. */
   async save(slug: string, text: string, base: string | null): Promise<SolutionSaved> {
-    const stub = await this.#files.stub(slug);
-    let saved: SolutionSaved = { kind: "saved", solution: this.#solution(slug, text, stub) };
-    await this.#files.write(slug, `${slug}.ts`, (before) => {
-      const current = this.#solution(slug, before, stub);
-      if (current.revision === base || current.text === text) return text;
-      saved = { kind: "conflict", current };
-      return null;
+    const [path, stub] = [solutionPath(slug), await this.#files.stub(slug)];
+    return this.#work.change(path, (change) => {
+      const current = this.#solution(slug, change, stub);
+      if (current.revision !== base && current.text !== text) return { kind: "conflict", current };
+      change.edit(path, text, text !== stub);
+      return { kind: "saved", solution: this.#solution(slug, change, stub) };
     });
-    return saved;
   }
 
   /** Saves a text as an attempt, unless it equals the stub or an existing attempt. @returns all attempts. */
   async keep(slug: string, text: string): Promise<readonly Attempt[]> {
-    const kept = await this.attempts(slug);
-    const known = kept.map(async ({ name }) => this.#files.read(slug, name));
-    if ((await Promise.all([this.#files.stub(slug), ...known])).includes(text)) return kept;
-    const name = `${slug}.attempt-${attemptNumber(kept[0]?.name ?? "") + 1}.ts`;
-    let isFree = true;
-    await this.#files.write(slug, name, (before) => {
-      isFree = before === null;
-      return isFree ? text : null;
-    });
-    // Retry if another tab took the name in the meantime.
-    return isFree ? this.attempts(slug) : this.keep(slug, text);
+    const isStub = text === (await this.#files.stub(slug));
+    return this.#change(slug, (change, path) => isStub || change.keep(path, text));
+  }
+
+  /** Saves a text as an attempt, and offers it as the other version. @returns all attempts. */
+  async offer(slug: string, text: string): Promise<readonly Attempt[]> {
+    return this.#change(slug, (change, path) => change.offer(path, text));
+  }
+
+  /** Stops offering the other version. @returns all attempts. */
+  async settle(slug: string, id: string): Promise<readonly Attempt[]> {
+    return this.#change(slug, (change, path) => change.settle(path, id));
   }
 
   /** The saved attempts, newest first. */
   async attempts(slug: string): Promise<readonly Attempt[]> {
-    const files = await this.#files.list(slug);
-    return files
-      .filter(({ name }) => isAttempt(slug, name))
-      .sort((a, b) => attemptNumber(b.name) - attemptNumber(a.name));
+    const backups = await this.#work.backups(solutionPath(slug));
+    return [...backups].map(([path, keptAt]) => ({ name: `${stemOf(path)}.ts`, keptAt })).toReversed();
   }
 
   /** Null if there is no such attempt. */
   async attempt(slug: string, name: string): Promise<string | null> {
-    return isAttempt(slug, name) ? this.#files.read(slug, name) : null;
+    const path = `exercises/${slug}/${name}`;
+    return (await this.#work.backups(solutionPath(slug))).has(path) ? this.#work.text(path) : null;
   }
 
-  #solution(slug: string, text: string | null, stub: string): Solution {
-    const revision = text === null ? null : textDigest(text).slice(0, 16);
-    return { text: text ?? stub, revision, place: this.#files.place(slug) };
+  async #change(
+    slug: string,
+    plan: (change: WorkChange, path: string) => unknown,
+  ): Promise<readonly Attempt[]> {
+    await this.#work.change(solutionPath(slug), (change) => plan(change, solutionPath(slug)));
+    return this.attempts(slug);
+  }
+
+  #solution(slug: string, change: WorkChange, stub: string): Solution {
+    const [text, other] = [change.text(solutionPath(slug)), change.otherVersion(solutionPath(slug))];
+    const revision = text === null ? null : solutionRevision(text);
+    return { text: text ?? stub, revision, place: this.#files.place(slug), ...(other && { other }) };
   }
 }
 
-/** Slugs consist of letters and hyphens, so they need no escaping. */
-const isAttempt = (slug: string, name: string): boolean =>
-  new RegExp(`^${slug}\\.attempt-\\d+\\.ts$`).test(name);
-
-const attemptNumber = (name: string): number => Number(/(\d+)\.ts$/.exec(name)?.[1] ?? 0);
+export const solutionRevision = (text: string): string => textDigest(text).slice(0, 16);
 
 /** What the course says about an exercise, whatever the learner's progress. */
 interface ListedExercise extends Omit<ExerciseSummary, "state" | "workedAt"> {

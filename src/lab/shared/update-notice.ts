@@ -10,7 +10,7 @@ import type { Placement } from "./placement.ts";
 import type { newMaterial } from "./progress.ts";
 import { sectionTitleAt } from "./sections.ts";
 import { isAnswered } from "./tasks.ts";
-import { latestCopy } from "./work-file.ts";
+import { latestCopy } from "./storage/paths.ts";
 
 interface Outcome extends Omit<Placement, "cells"> {
   /** Null if the learner had no copy of this lesson. */

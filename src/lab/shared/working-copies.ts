@@ -8,10 +8,17 @@
  * second still sends r1 as its base, so it gets a conflict with the stored copy, and nothing is written.
  *
  * Invariant: the lessons themselves are never written.
- * Invariant: a stored copy is backed up before a reset, a lesson update or a save over a damaged file replaces it.
+ * Invariant: a reset, a lesson update and a save over a damaged file count as replacing the copy (see storage/change.ts).
  */
 
-import { translated, type Translation, type Notebook } from "../../kernel/ipynb/browser.ts";
+import {
+  parseNotebook,
+  serializeNotebook,
+  translated,
+  type Translation,
+  type Notebook,
+} from "../../kernel/ipynb/browser.ts";
+import { LimitError } from "../../platform/files/browser.ts";
 import type { PageHost } from "../host/host.ts";
 import type {
   Definition,
@@ -39,7 +46,9 @@ import { originsOf, type MigrationTarget, type RelatedLessons, type Origin } fro
 import { namesIn, findDependencies } from "./needed-cells.ts";
 import { progressOf } from "./progress.ts";
 import { describeChanges } from "./update-notice.ts";
-import { latestCopy } from "./work-file.ts";
+import type { WorkChange } from "./storage/change.ts";
+import { latestCopy, lessonPath, stemOf } from "./storage/paths.ts";
+import type { WorkStore } from "./storage/store.ts";
 
 export type CourseLesson = LessonVersion & Pick<Lesson, "slug" | "title">;
 
@@ -54,36 +63,13 @@ export interface Lessons {
   hinglishOf(slug: string): Promise<Translation>;
 }
 
-/** Storage for working copies and their backups, on disk or in the browser. */
+/** A learner's files, with quick ways to read the working copies among them. */
 export interface CopyStore {
+  readonly work: WorkStore;
   /** The raw text of a copy, or null if there is none. */
   text(slug: string): Promise<string | null>;
-  /** Null if there is no copy. @throws Error if it is damaged. */
+  /** Null if there is no copy. An unchanged copy stays the same object. @throws Error if it is damaged. */
   read(slug: string): Promise<Notebook | null>;
-  /**
-   * An atomic read-modify-write of one copy.
-   *
-   * @param decide calls `read` to get the stored copy, and returns the change. It must be synchronous.
-   * @returns the result of `decide`, and the path of the backup if one was made.
-   * @throws Error if the copy cannot be read just now. `read` throws only if it is damaged.
-   */
-  change<T>(
-    slug: string,
-    decide: (read: () => Notebook | null) => CopyChange<T>,
-  ): Promise<{ readonly result: T; readonly backup: string | null }>;
-  /** Writes a backup and returns its path. */
-  keep(slug: string, notebook: Notebook): Promise<string>;
-  /** The paths of a lesson's backups, oldest first. */
-  backups(slug: string): Promise<readonly string[]>;
-  readBackup(file: string): Promise<Notebook>;
-}
-
-export interface CopyChange<T> {
-  /** The new copy. Null deletes the copy, and undefined leaves it unchanged. */
-  readonly write?: Notebook | null;
-  /** Whether to back up the stored copy first, byte for byte. */
-  readonly backUp?: boolean;
-  readonly result: T;
 }
 
 type Saved =
@@ -116,7 +102,14 @@ export class WorkingCopies {
 
   readonly calls: Pick<
     PageHost,
-    "lesson" | "saveLesson" | "keepCells" | "earlierCopy" | "definition" | "resetLesson"
+    | "lesson"
+    | "saveLesson"
+    | "keepCells"
+    | "offerCells"
+    | "settleLesson"
+    | "earlierCopy"
+    | "definition"
+    | "resetLesson"
   > = {
     lesson: async (name) => {
       const lesson = await this.#lessons.read(name);
@@ -129,10 +122,11 @@ export class WorkingCopies {
         ? saved
         : { ...saved, current: await this.#forClient(lesson, saved.current) };
     },
-    keepCells: async (name, cells) => {
-      const lesson = await this.#lessons.read(name);
-      const current = await this.open(lesson).catch(() => null);
-      return this.#store.keep(lesson.slug, savedCopy(current, lesson, cells, new Date()));
+    keepCells: async (name, cells) => this.#store.work.files.place(await this.#setAside(name, cells, "keep")),
+    offerCells: async (name, cells) => void (await this.#setAside(name, cells, "offer")),
+    settleLesson: async (name, id) => {
+      const path = lessonPath((await this.#lessons.read(name)).slug);
+      await this.#store.work.change(path, (change) => change.settle(path, id));
     },
     earlierCopy: async (slug, name) => this.#earlierCopy(await this.#lessons.read(slug), name),
     definition: async (slug, name) => {
@@ -177,9 +171,7 @@ export class WorkingCopies {
     // If an update that had no erratum yet has replaced the wrong text, only a backup still has it.
     const errata = await unseenErrata(lesson.notebook, stored, async () => [
       ...related.origins.map((origin) => origin.copy),
-      ...(await readAllOrSkip(await this.#store.backups(lesson.slug), async (file) =>
-        this.#store.readBackup(file),
-      )),
+      ...(await readAllOrSkip(await this.#backups(lesson), async (path) => this.#readBackup(path))),
     ]);
     return errata.length === 0 ? opened : { ...opened, errata };
   }
@@ -193,14 +185,24 @@ export class WorkingCopies {
     base: string | null,
     cells: readonly LessonCell[],
   ): Promise<Saved & Pick<SaveReply, "backup">> {
-    const { result, backup } = await this.#change<Saved>(lesson, (current, isDamaged) => {
+    const path = lessonPath(lesson.slug);
+    return this.#change(lesson, (change, current, isDamaged) => {
       const { kind, notebook, revision } = planSave(current, lesson, { revision: base, cells });
-      const saved = { kind: "saved", revision } as const;
-      if (isDamaged || kind === "replaces text") return { write: notebook, backUp: true, result: saved };
-      if (kind === "conflict") return { result: { kind, current } };
-      return kind === "stored" ? { result: saved } : { write: notebook, result: saved };
+      if (isDamaged || kind === "replaces text")
+        return { kind: "saved", revision, backup: this.#place(change.replace(path, notebook)) };
+      if (kind === "conflict") return { kind, current, backup: null };
+      if (kind === "changed") change.edit(path, notebook);
+      return { kind: "saved", revision, backup: null };
     });
-    return { ...result, backup };
+  }
+
+  /** Saves for a client that names no revision, and so may not have seen what the lab has saved. */
+  async overwrite(lesson: CourseLesson, cells: readonly LessonCell[]): Promise<void> {
+    await this.#change(lesson, (change, current, isDamaged) => {
+      const notebook = savedCopy(current, lesson, cells, new Date());
+      if (isDamaged || current?.lessonChanged) change.replace(lessonPath(lesson.slug), notebook);
+      else change.write(lessonPath(lesson.slug), serializeNotebook(notebook));
+    });
   }
 
   /**
@@ -210,11 +212,31 @@ export class WorkingCopies {
   async reset(
     lesson: CourseLesson,
   ): Promise<{ readonly copy: OpenedCopy | null; readonly backup: string | null }> {
-    const { result: copy, backup } = await this.#change(lesson, (current, _, { origins }) => {
-      const result = copyAfterReset(current, lesson, origins);
-      return { write: result?.notebook ?? null, backUp: true, result };
+    return this.#change(lesson, (change, current, _, { origins }) => {
+      const copy = copyAfterReset(current, lesson, origins);
+      return { copy, backup: this.#place(change.replace(lessonPath(lesson.slug), copy?.notebook ?? null)) };
     });
-    return { copy, backup };
+  }
+
+  async #setAside(name: string, cells: readonly LessonCell[], how: "keep" | "offer"): Promise<string> {
+    const lesson = await this.#lessons.read(name);
+    const notebook = savedCopy(await this.open(lesson).catch(() => null), lesson, cells, new Date());
+    return this.#store.work.change(lessonPath(lesson.slug), (change) =>
+      change[how](lessonPath(lesson.slug), notebook),
+    );
+  }
+
+  #place(path: string | null): string | null {
+    return path && this.#store.work.files.place(path);
+  }
+
+  /** The paths of a lesson's backups, oldest first. */
+  async #backups({ slug }: CourseLesson): Promise<readonly string[]> {
+    return [...(await this.#store.work.backups(lessonPath(slug))).keys()];
+  }
+
+  async #readBackup(path: string): Promise<Notebook> {
+    return parseNotebook((await this.#store.work.text(path)) ?? "", this.#place(path)!);
   }
 
   /** The learner's work in a lesson as `open` gives it, or null if there is none. The lesson is loaded only if necessary. */
@@ -261,12 +283,7 @@ export class WorkingCopies {
 
   /** The earlier copies are the backups, a copy whose update has not been saved yet, and those of removed origins. */
   async #earlierCopy(lesson: CourseLesson, wanted: string): Promise<EarlierCopy | null> {
-    const backups = new Map(
-      (await this.#store.backups(lesson.slug)).map((file) => [
-        file.replaceAll(/^.*[/\\]|\.ipynb$/g, ""),
-        file,
-      ]),
-    );
+    const backups = new Map((await this.#backups(lesson)).map((path) => [stemOf(path), path]));
     const { origins } = await this.#relatedLessons(lesson, false);
     const names = [
       ...((await this.#isOutdated(lesson)) ? [lesson.slug] : []),
@@ -276,24 +293,28 @@ export class WorkingCopies {
     const name = wanted === latestCopy ? names[0] : names.find((one) => one === wanted);
     if (name === undefined) return null;
     const file = backups.get(name);
-    const notebook = await (file === undefined ? this.#store.read(name) : this.#store.readBackup(file));
+    const notebook = await (file === undefined ? this.#store.read(name) : this.#readBackup(file));
     return notebook && { name, names, cells: lessonCells(notebook) };
   }
 
   async #change<T>(
     lesson: CourseLesson,
-    decide: (current: OpenedCopy | null, isDamaged: boolean, related: RelatedLessons) => CopyChange<T>,
-  ) {
+    plan: (change: WorkChange, current: OpenedCopy | null, isDamaged: boolean, related: RelatedLessons) => T,
+  ): Promise<T> {
+    const path = lessonPath(lesson.slug);
     const related = await this.#relatedLessons(lesson, await this.#isOutdated(lesson));
-    return this.#store.change(lesson.slug, (read) => {
+    return this.#store.work.change(path, (change) => {
+      // A copy that could not be read is not damaged, and may hold newer work from another tab.
+      const unread = change.files.get(path);
+      if (unread instanceof Error && !(unread instanceof LimitError)) throw unread;
       let current: OpenedCopy | null;
       try {
-        const stored = read();
+        const stored = change.notebook(path);
         current = openCopy(stored && workingCopy(stored, lesson), lesson, related);
       } catch {
-        return decide(openCopy(null, lesson, related), true, related);
+        return plan(change, openCopy(null, lesson, related), true, related);
       }
-      return decide(current, false, related);
+      return plan(change, current, false, related);
     });
   }
 
@@ -329,8 +350,8 @@ export class WorkingCopies {
    */
   async *#sourcesFor(lesson: CourseLesson): AsyncGenerator<readonly [Definition["place"], Notebook | null]> {
     yield [{ kind: "lesson", slug: lesson.slug }, lesson.notebook];
-    for (const file of (await this.#store.backups(lesson.slug)).toReversed())
-      yield [{ kind: "backup", file }, await this.#store.readBackup(file).catch(() => null)];
+    for (const path of (await this.#backups(lesson)).toReversed())
+      yield [{ kind: "backup", file: this.#place(path)! }, await this.#readBackup(path).catch(() => null)];
     const { origins, targets } = await this.#relatedLessons(lesson, true);
     for (const { slug, lesson: other } of [...targets, ...origins])
       yield [{ kind: "lesson", slug }, other?.notebook ?? null];
@@ -340,7 +361,12 @@ export class WorkingCopies {
    * The copy, or the lesson itself if there is none, in the client's format. Unedited text cells get their Hinglish
    * translation.
    */
-  async #forClient({ slug, title, notebook }: CourseLesson, copy: CopyWithErrata | null): Promise<Lesson> {
+  async #forClient(lesson: CourseLesson, copy: CopyWithErrata | null): Promise<Lesson> {
+    const { slug, title, notebook } = lesson;
+    const other = await this.#store.work.peek(lessonPath(slug), (change) =>
+      change.otherNotebook(lessonPath(slug)),
+    );
+    const otherCopy = other && openCopy(workingCopy(other.notebook, lesson), lesson);
     const translation = await this.#lessons.hinglishOf(slug);
     const cells = (copy === null ? lessonCells(notebook) : cellsOfCopy(copy, notebook)).map((cell) => {
       const hinglish = cell.kind === "markdown" ? translated(translation, cell.id, cell.source) : undefined;
@@ -355,6 +381,7 @@ export class WorkingCopies {
       lessonChanged,
       ...(changes && { changes, news: describeChanges(changes) }),
       ...(errata && { errata }),
+      ...(other && otherCopy && { other: { id: other.id, cells: cellsOfCopy(otherCopy, notebook) } }),
     };
   }
 }

@@ -13,5 +13,5 @@ export {
 export { withUnixLineEnds, textDigest } from "./text.ts";
 export { asidePath, asideSuffix } from "./aside.ts";
 export { notFoundMessage } from "./not-found.ts";
-export { filesInWorkFile, maxWorkFiles, workFormat } from "./work-format.ts";
+export { parseWorkFile, maxWorkFiles, workFormat } from "./work-format.ts";
 export { SerialQueue } from "./serial-queue.ts";

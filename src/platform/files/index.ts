@@ -4,6 +4,7 @@ export { setImportRules } from "./import-rules.ts";
 export { makeFolder, moveFile, setAside, writeAtomically, isSamePath } from "./disk.ts";
 export {
   AccessError,
+  asAccessError,
   describeFileError,
   inUseReason,
   isSystemError,
@@ -32,4 +33,4 @@ export { SerialQueue } from "./serial-queue.ts";
 export { readLines } from "./lines.ts";
 export { licenceComment } from "./licences.ts";
 export { notFoundMessage } from "./not-found.ts";
-export { filesInWorkFile, workFormat } from "./work-format.ts";
+export { parseWorkFile, workFormat } from "./work-format.ts";

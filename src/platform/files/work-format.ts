@@ -6,16 +6,19 @@ export const workFormat = "paxoslab work";
 export const maxWorkFiles = 20_000;
 
 /** @throws Error if the text is not a work file. */
-export function filesInWorkFile(text: string, name: string): Readonly<Record<string, unknown>> {
+export function parseWorkFile(
+  text: string,
+  name: string,
+): { readonly files: Readonly<Record<string, unknown>>; readonly versions: unknown } {
   requireJsonLimits(name, text, fileLimits.workFile);
-  const { format: found, version: formatVersion, files } = parseJson(text);
+  const { format: found, version: formatVersion, files, versions } = parseJson(text);
   if (found !== workFormat || typeof files !== "object" || files === null) {
     throw new Error("This is not a Paxos Lab work file.");
   }
   if (formatVersion !== 1)
     throw new Error("This work file was saved by a newer version of Paxos Lab. Update Paxos Lab to open it.");
   requireCount(name, Object.keys(files).length, maxWorkFiles, "files");
-  return files as Readonly<Record<string, unknown>>;
+  return { files: files as Readonly<Record<string, unknown>>, versions };
 }
 
 function parseJson(text: string): Readonly<Record<string, unknown>> {

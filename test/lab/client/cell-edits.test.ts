@@ -37,16 +37,56 @@ test("CellEdits refuses to delete, cut or convert a lesson's cell", () => {
   expect(edits.notice.value?.message).toContain("belongs to the lesson");
 });
 
-test("CellEdits splits and merges cells, and redo keeps text typed after the split", () => {
+test("CellEdits splits and merges cells, and neither undo nor redo removes text typed after the split", () => {
   edits.split(mine, "const b = 2;".length);
   expect(texts()).toEqual(["const a = 1;", "const b = 2;", "const c = 3;"]);
   mine.source.value = "const b = 4;";
   edits.undo();
-  expect(texts()).toEqual(["const a = 1;", "const b = 2;\nconst c = 3;"]);
+  expect(texts()).toEqual(["const a = 1;", "const b = 2;\nconst c = 3;", "const b = 4;"]);
   edits.redo();
   expect(texts()).toEqual(["const a = 1;", "const b = 4;", "const c = 3;"]);
   edits.merge(mine);
   expect(texts()).toEqual(["const a = 1;", "const b = 4;\nconst c = 3;"]);
+});
+
+test("CellEdits leaves a new cell that has been typed in, and still undoes the edits before it", () => {
+  edits.remove(mine);
+  edits.insert("below", ofLesson, "code").source.value = "typed";
+  edits.undo();
+  expect([texts(), edits.notice.value?.message]).toEqual([
+    ["const a = 1;", "typed"],
+    expect.stringContaining("stays"),
+  ]);
+  edits.undo();
+  expect(texts()).toEqual(["const a = 1;", "typed", mine.source.value]);
+});
+
+test("CellEdits leaves an empty cell in place of the only one", () => {
+  cells.value = [mine];
+  expect(edits.remove(mine)).toBe(cells.value[0]);
+  expect(texts()).toEqual([""]);
+  edits.undo();
+  expect(cells.value).toEqual([mine]);
+});
+
+test("CellEdits moves the learner's cells, but not the lesson's or past the end", () => {
+  expect([edits.move("down", mine), edits.move("down", ofLesson)]).toEqual([null, null]);
+  edits.move("up", mine);
+  expect(cells.value).toEqual([mine, ofLesson]);
+  edits.move("down", mine);
+  expect(cells.value).toEqual([ofLesson, mine]);
+});
+
+test("CellEdits moves, cuts and pastes all selected cells", () => {
+  mine.source.value = "one";
+  const second = edits.insert("below", mine, "code", "two");
+  edits.select(mine, second);
+  edits.move("up", second);
+  expect(texts()).toEqual(["one", "two", "const a = 1;"]);
+  edits.cut(second);
+  expect(edits.notice.value?.message).toBe("2 cells deleted.");
+  edits.paste("below", ofLesson);
+  expect(texts()).toEqual(["const a = 1;", "one", "two"]);
 });
 
 test("CellEdits keeps the lesson's cell when an added cell is merged with it", () => {

@@ -1,21 +1,13 @@
-import { expect, test, vi, beforeEach } from "vitest";
+import { expect, test, beforeEach } from "vitest";
 import { cellModel, type ProseCellModel } from "../../../src/lab/client/model/cell.ts";
-import {
-  readJournal,
-  textOf,
-  applyJournal,
-  writeJournal,
-  type Journal,
-  storeChoices,
-  recoverChoices,
-} from "../../../src/lab/client/model/journal.ts";
+import { withJournal, storeChoices, recoverChoices } from "../../../src/lab/client/model/journal.ts";
 import { openBrowserStorage } from "./browser-storage.ts";
 
 const text = (id: string, source: string) => ({ id, kind: "markdown", source }) as const;
 
 /** The texts of a lesson after what was left in the browser has come back into it. */
-const recovered = (lesson: readonly ReturnType<typeof text>[], journal: Omit<Journal, "revision">) =>
-  textOf(applyJournal(lesson.map(cellModel), { revision: null, ...journal })).map(({ source }) => source);
+const recovered = (lesson: readonly ReturnType<typeof text>[], journal: object) =>
+  withJournal(lesson, journal)?.map(({ source }) => source);
 
 const journal = { cells: [text("a", "old"), text("b", "mine"), text("learner-1", "note")] };
 const unsaved = ["b", "learner-1"];
@@ -35,20 +27,8 @@ test("journal recovery restores every cell from a journal of the first release",
   expect(recovered(lesson, journal)).toEqual(["old", "mine", "note"]);
 });
 
-test.each(["{half", "7", '{"revision":null}'])(
-  "readJournal returns null for the damaged journal %s",
-  (text) => {
-    vi.stubGlobal("localStorage", { getItem: () => text });
-    expect(readJournal("02-single-decree")).toBeNull();
-  },
-);
-
-test("writeJournal does not throw when the storage quota is exceeded", () => {
-  const setItem = () => {
-    throw new DOMException("full", "QuotaExceededError");
-  };
-  vi.stubGlobal("localStorage", { setItem });
-  expect(() => writeJournal("02-single-decree", null, [], [])).not.toThrow();
+test("journal recovery ignores a damaged journal", () => {
+  expect(recovered([text("a", "new")], { revision: null })).toBeUndefined();
 });
 
 beforeEach(openBrowserStorage);

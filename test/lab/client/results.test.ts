@@ -79,7 +79,7 @@ test("withUnsavedResults adds unsaved outputs, answers and read marks to the oth
 
 test("withUnsavedResults keeps the other copy's newer run", () => {
   const [saved, other] = [votes("a", "113"), copyWith(votes("c", "115"))];
-  expect(withUnsavedResults(other, [cellModel(saved)], [saved])).toEqual(other);
+  expect(withUnsavedResults(other, [cellModel(saved)], [saved]).cells).toEqual(other.cells);
 });
 
 test("adoptCopy leaves a queued cell in the queue", () => {

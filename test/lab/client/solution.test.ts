@@ -1,87 +1,105 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { Drafts } from "../../../src/lab/client/model/drafts.ts";
 import { SolutionText } from "../../../src/lab/client/model/solution.ts";
-import type { Attempt, Solution } from "../../../src/lab/host/exercises.ts";
-import type { SolutionSaved } from "../../../src/lab/host/host.ts";
+import type { Solution } from "../../../src/lab/host/exercises.ts";
+import { Solutions } from "../../../src/lab/shared/solutions.ts";
+import { workOf } from "../shared/storage/memory-files.ts";
 import { openBrowserStorage } from "./browser-storage.ts";
 
-/** A host with one file, which other programs write, too. */
-class OneFile {
-  text = "stub";
-  readonly kept: string[] = [];
-  isDown = false;
+const path = "exercises/acceptor/acceptor.ts";
+let work: ReturnType<typeof workOf>;
+let isDown: boolean;
 
-  get current(): Solution {
-    return { text: this.text, revision: `of ${this.text}`, place: "exercises/acceptor.ts" };
-  }
-
-  async solution(): Promise<Solution> {
-    return this.current;
-  }
-
-  async saveSolution(_: string, text: string, revision: string | null): Promise<SolutionSaved> {
-    if (this.isDown) throw new Error("The lab's server does not answer.");
-    if (revision !== this.current.revision) return { kind: "conflict", current: this.current };
-    this.text = text;
-    return { kind: "saved", solution: this.current };
-  }
-
-  async keepAttempt(_: string, text: string): Promise<readonly Attempt[]> {
-    this.kept.push(text);
-    return this.kept.map((name) => ({ name, keptAt: "" }));
-  }
+function hostOf({ store }: typeof work) {
+  const solutions = new Solutions(store, { stub: async () => "stub", place: () => path });
+  return {
+    solution: async (slug: string) => solutions.read(slug),
+    async saveSolution(...save: Parameters<Solutions["save"]>) {
+      if (isDown) throw new Error("The lab is not responding.");
+      return solutions.save(...save);
+    },
+    keepAttempt: async (slug: string, text: string) => solutions.keep(slug, text),
+    offerAttempt: async (slug: string, text: string) => solutions.offer(slug, text),
+    settleSolution: async (slug: string, id: string) => solutions.settle(slug, id),
+  };
 }
 
-const open = (file: OneFile): SolutionText =>
-  new SolutionText(file, { slug: "acceptor", solution: file.current, attempts: [] });
+async function open(host = hostOf(work), drafts = new Drafts("work")): Promise<SolutionText> {
+  const solution = new SolutionText(
+    host,
+    { slug: "acceptor", solution: await host.solution("acceptor"), attempts: [] },
+    drafts,
+  );
+  await solution.saver.recover();
+  return solution;
+}
 
-const draftKey = "paxoslab:solution:acceptor";
+/** Types in a new tab while the lab is down, and closes the tab. */
+async function leaveDraft(text: string, folder = "work"): Promise<void> {
+  const solution = await open(hostOf(work), new Drafts(folder));
+  isDown = true;
+  solution.edit(text);
+  solution.saver.stop();
+  await vi.advanceTimersByTimeAsync(0);
+  isDown = false;
+}
+
+const inBrowser = (): string => Object.values(localStorage).join();
+const texts = (): readonly string[] => Object.values(work.visible());
+
+beforeEach(() => {
+  openBrowserStorage();
+  [work, isDown] = [workOf({ [path]: "first" }), false];
+  vi.useFakeTimers();
+});
+afterEach(() => void vi.useRealTimers());
 
 describe("SolutionText", () => {
-  let file: OneFile;
-  beforeEach(() => {
-    openBrowserStorage();
-    file = new OneFile();
-    vi.useFakeTimers();
-  });
-  afterEach(() => void vi.useRealTimers());
-
   test("keeps an edit as a draft in localStorage until it is autosaved", async () => {
-    const solution = open(file);
-    solution.edit("mine");
-    expect(localStorage.getItem(draftKey)).toContain("mine");
+    (await open()).edit("mine");
+    await vi.advanceTimersByTimeAsync(200);
+    expect([inBrowser(), texts()]).toEqual([expect.stringContaining("mine"), ["first"]]);
     await vi.advanceTimersByTimeAsync(1_000);
-    expect(file.text).toBe("mine");
-    expect(localStorage.getItem(draftKey)).toBeNull();
+    expect([inBrowser(), texts()]).toEqual(["", ["mine"]]);
   });
 
   test("picks up changes to the file if there are no local edits", async () => {
-    const solution = open(file);
-    file.text = "from an editor";
-    await solution.poll();
-    expect(solution.text.value).toBe("from an editor");
+    const solution = await open();
+    work.texts.set(path, "from another tab");
+    await solution.saver.refresh();
+    expect(solution.text.value).toBe("from another tab");
+  });
+
+  test("keeps its text and asks if the file has been deleted", async () => {
+    const solution = await open();
+    work.texts.delete(path);
+    await solution.saver.refresh();
+    expect([solution.text.value, solution.saver.alternative.value]).toEqual(["first", "stub"]);
   });
 
   test.each([
-    { keep: "mine", inFile: "mine", kept: "from an editor" },
-    { keep: "theirs", inFile: "from an editor", kept: "mine" },
-  ])("backs up the other version when a conflict is resolved with $keep", async (choice) => {
-    const solution = open(file);
-    solution.edit("mine");
-    file.text = "from an editor";
-    expect(await solution.save()).toBe(false);
-    expect(solution.state.value).toMatchObject({ kind: "conflict", current: { text: "from an editor" } });
-    expect(solution.text.value).toBe("mine");
-    await (choice.keep === "mine" ? solution.keepMine() : solution.takeTheirs());
-    expect(solution.text.value).toBe(choice.inFile);
-    expect(file.text).toBe(choice.inFile);
-    expect(file.kept).toEqual([choice.kept]);
-  });
+    ["mine", ["mine", "from an editor"]],
+    ["other", ["from an editor", "mine"]],
+  ] as const)(
+    "backs up the version that loses when a conflict is resolved with %s",
+    async (choice, files) => {
+      const solution = await open();
+      solution.edit("mine");
+      work.texts.set(path, "from an editor");
+      expect(await solution.save()).toBe(false);
+      expect([solution.text.value, solution.saver.alternative.value]).toEqual(["mine", "from an editor"]);
+      await solution.saver.choose(choice);
+      expect([solution.text.value, texts(), inBrowser()]).toEqual([files[0], files, ""]);
+    },
+  );
 
   test("ignores the response to a poll that a save has overtaken", async () => {
-    const solution = open(file);
-    const [stale, response] = [file.current, Promise.withResolvers<Solution>()];
-    file.solution = async () => response.promise;
-    const polling = solution.poll();
+    const host = hostOf(work);
+    const solution = await open(host);
+    const [stale, response] = [await host.solution("acceptor"), Promise.withResolvers<Solution>()];
+    vi.spyOn(host, "solution").mockReturnValueOnce(response.promise);
+    const polling = solution.saver.refresh();
+    await vi.advanceTimersByTimeAsync(0);
     solution.edit("mine");
     await solution.save();
     response.resolve(stale);
@@ -90,46 +108,76 @@ describe("SolutionText", () => {
   });
 
   test("saves edits made during a save", async () => {
-    const solution = open(file);
-    solution.edit("first");
-    const saving = solution.save();
+    const solution = await open();
     solution.edit("second");
-    expect(await saving).toBe(true);
-    expect(file.text).toBe("second");
+    const saving = solution.save();
+    solution.edit("third");
+    expect([await saving, texts()]).toEqual([true, ["third"]]);
   });
 
   test("keeps the draft and retries while the server is down", async () => {
-    const solution = open(file);
-    file.isDown = true;
+    const solution = await open();
+    isDown = true;
     solution.edit("mine");
-    expect(await solution.save()).toBe(false);
-    expect(solution.state.value.kind).toBe("failed");
-    expect(localStorage.getItem(draftKey)).toContain("mine");
-    file.isDown = false;
+    expect([await solution.save(), solution.saver.state.value.kind]).toEqual([false, "failed"]);
+    expect(inBrowser()).toContain("mine");
+    isDown = false;
     await vi.advanceTimersByTimeAsync(5_000);
-    expect(file.text).toBe("mine");
-  });
-
-  test("restores and saves a draft after the tab was closed", async () => {
-    localStorage.setItem(draftKey, JSON.stringify({ revision: file.current.revision, text: "typed last" }));
-    const solution = open(file);
-    expect(solution.text.value).toBe("typed last");
-    await vi.advanceTimersByTimeAsync(100);
-    expect(file.text).toBe("typed last");
-  });
-
-  test("reports a conflict if a draft is based on an older revision", () => {
-    localStorage.setItem(draftKey, JSON.stringify({ revision: "of something older", text: "typed last" }));
-    const solution = open(file);
-    expect(solution.text.value).toBe("typed last");
-    expect(solution.state.value).toMatchObject({ kind: "conflict", current: { text: "stub" } });
+    expect(texts()).toEqual(["mine"]);
   });
 
   test("backs up the text as an attempt before replacing it", async () => {
-    const solution = open(file);
+    const solution = await open();
     solution.edit("mine");
-    await solution.replace("stub again");
-    expect(file.text).toBe("stub again");
-    expect(solution.attempts.value.map(({ name }) => name)).toEqual(["mine"]);
+    await solution.replace("stub");
+    expect(texts()).toEqual(["stub", "mine"]);
+  });
+});
+
+describe("a draft", () => {
+  test("is restored and saved after its tab was closed", async () => {
+    await leaveDraft("typed last");
+    expect((await open()).text.value).toBe("typed last");
+    await vi.advanceTimersByTimeAsync(1_000);
+    expect([texts(), inBrowser()]).toEqual([["typed last"], ""]);
+  });
+
+  test("of 0.6.0, which is based on an older revision, is offered as the other version", async () => {
+    localStorage.setItem(
+      "paxoslab:solution:acceptor",
+      JSON.stringify({ revision: "older", text: "typed last" }),
+    );
+    const solution = await open();
+    expect([solution.text.value, solution.saver.alternative.value, inBrowser()]).toEqual([
+      "first",
+      "typed last",
+      "",
+    ]);
+    await solution.saver.choose("other");
+    expect([solution.saver.alternative.value, texts()]).toEqual([
+      null,
+      ["typed last", "typed last", "first"],
+    ]);
+  });
+
+  test("stays out of another work folder", async () => {
+    await leaveDraft("typed elsewhere", "another folder");
+    expect([(await open()).text.value, inBrowser()]).toEqual([
+      "first",
+      expect.stringContaining("typed elsewhere"),
+    ]);
+  });
+
+  test("that the browser refuses puts the page at risk until the host has the text", async () => {
+    vi.spyOn(Object.getPrototypeOf(localStorage), "setItem").mockImplementation(() => {
+      throw new DOMException("full", "QuotaExceededError");
+    });
+    const drafts = new Drafts("work");
+    const solution = await open(hostOf(work), drafts);
+    solution.edit("mine");
+    await vi.advanceTimersByTimeAsync(200);
+    expect(drafts.isAtRisk.value).toBe(true);
+    await solution.save();
+    expect(drafts.isAtRisk.value).toBe(false);
   });
 });

@@ -73,6 +73,7 @@ test("importing a work file takes the valid files and reports the others", async
   const text = JSON.stringify({ format: "paxoslab work", version: 1, files });
   expect(await ask<OpenedWork>("/lab/api/work", { text })).toEqual({
     changed: ["lessons/01-figures.ipynb"],
+    notTaken: [],
     problems: ["02-empty.ipynb is empty, so it is not a notebook."],
   });
   expect(await readdir(work)).toContain("01-figures.ipynb");
@@ -88,6 +89,7 @@ test("a work file does not replace a solution that is too large to back up", asy
   const text = JSON.stringify({ format: "paxoslab work", version: 1, files });
   expect(await ask<OpenedWork>("/lab/api/work", { text })).toEqual({
     changed: [],
+    notTaken: [],
     problems: [expect.stringMatching(/acceptor\.ts cannot be read: it is 17 MB.* It was not replaced/)],
   });
   expect((await stat(file)).size).toBe(17 * 2 ** 20);

@@ -62,14 +62,14 @@ describe("the lab's exercises API", () => {
     expect(await readFile(file(), "utf8")).toBe("// theirs\n");
   });
 
-  test("backs up each distinct attempt once, and never the stub", async () => {
+  test("backs up the text that was overwritten, each distinct attempt once, and never the stub", async () => {
     const { stub } = (await ask("GET", "ballots")).json<Exercise>();
     for (const text of ["// one\n", "// one\n", stub]) await ask("POST", "ballots/attempts", { text });
     const kept = await ask("POST", "ballots/attempts", { text: "// two\n" });
-    const names = kept.json<readonly Attempt[]>().map(({ name }) => name);
-    expect(names).toEqual(["ballots.attempt-2.ts", "ballots.attempt-1.ts"]);
-    const first = await ask("GET", "ballots/attempts/ballots.attempt-1.ts");
-    expect(first.json()).toEqual({ text: "// one\n" });
+    const texts = kept
+      .json<readonly Attempt[]>()
+      .map(async ({ name }) => (await ask("GET", `ballots/attempts/${name}`)).json());
+    expect(await Promise.all(texts)).toEqual(["// two\n", "// one\n", "// mine\n"].map((text) => ({ text })));
   });
 
   test.each([

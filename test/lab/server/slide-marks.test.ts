@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { writeNotebook, type Cell } from "../../../src/kernel/ipynb/index.ts";
 import { Catalogue } from "../../../src/lab/server/lessons/catalogue.ts";
-import { CopiesOnDisk } from "../../../src/lab/server/work-folder.ts";
+import { WorkFolder } from "../../../src/lab/server/storage/folder.ts";
 import { WorkingCopies } from "../../../src/lab/shared/working-copies.ts";
 
 const cell = (id: string, type = "-"): Cell => ({
@@ -31,7 +31,7 @@ test.each([
   await write("lessons", [cell("kept", type)]);
   await write("work", [cell("kept", "slide"), cell("gone", "fragment"), cell("mine", "skip")]);
   const copies = new WorkingCopies(
-    new CopiesOnDisk(join(folder, "work")),
+    new WorkFolder(join(folder, "work")),
     new Catalogue(join(folder, "lessons")),
   );
 

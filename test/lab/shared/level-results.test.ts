@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { fileLimits } from "../../../src/platform/files/index.ts";
 import { mergeLevels, nextLevel } from "../../../src/lab/shared/level-results.ts";
 import { parseLevels, serialiseLevels } from "../../../src/lab/shared/levels-file.ts";
-import { openWorkFile, workFile } from "../../../src/lab/shared/work-file.ts";
+import { imported } from "./storage/memory-files.ts";
 
 const game = (move: string, best: number | null, day?: number) => ({
   moves: [[{ kind: move }]],
@@ -66,47 +66,54 @@ test("a rule that another replaces, or that is cleared, is kept until it is used
   ]);
 });
 
-const imported = (local: string, file: string) =>
-  openWorkFile(new Map([["levels.json", local]]), workFile(new Map([["levels.json", file]])), new Date(0));
+const importedLevels = async (local: string, file: string) =>
+  imported({ "levels.json": local }, { "levels.json": file });
 
-test("importing a work file merges its levels into the local ones", () => {
-  const { written } = imported(serialiseLevels({ 1: game("a", 4) }), serialiseLevels({ 2: game("b", 5) }));
-  expect(parseLevels(written.get("levels.json")!).levels).toEqual({ 1: game("a", 4), 2: game("b", 5) });
+test("importing a work file merges its levels into the local ones", async () => {
+  const { files } = await importedLevels(
+    serialiseLevels({ 1: game("a", 4) }),
+    serialiseLevels({ 2: game("b", 5) }),
+  );
+  expect(parseLevels(files["levels.json"]!).levels).toEqual({ 1: game("a", 4), 2: game("b", 5) });
 });
 
-test("importing a work file sets damaged local levels aside, and reports damaged ones in the file", () => {
-  expect([...imported("{", serialiseLevels({})).kept]).toEqual([["levels.json.unreadable", "{"]]);
-  expect(imported(serialiseLevels({}), "{")).toMatchObject({
-    written: new Map(),
+test("importing a work file sets damaged local levels aside, and reports damaged ones in the file", async () => {
+  expect((await importedLevels("{", serialiseLevels({}))).files).toMatchObject({
+    "levels.json.unreadable": "{",
+  });
+  expect(await importedLevels(serialiseLevels({}), "{")).toMatchObject({
+    changed: [],
     problems: ["levels.json is not a valid file of level results."],
   });
 });
 
-test("importing a work file takes the valid levels of a damaged file", () => {
-  const { written, problems } = imported(
+test("importing a work file takes the valid levels of a damaged file", async () => {
+  const { files, problems } = await importedLevels(
     serialiseLevels({}),
     serialiseLevels({ 1: game("a", 0), 2: game("b", 5) }),
   );
-  expect(parseLevels(written.get("levels.json")!).levels).toEqual({ 2: game("b", 5) });
+  expect(parseLevels(files["levels.json"]!).levels).toEqual({ 2: game("b", 5) });
   expect(problems).toEqual(["levels.json has an invalid entry for level 1."]);
 });
 
-test("importing a work file leaves a newer version's levels alone", () => {
+test("importing a work file leaves a newer version's levels alone", async () => {
   const file = serialiseLevels({ 2: game("b", 5) });
-  const { kept, written, problems } = imported('{"version":2}', file);
-  expect([...kept, ...written]).toEqual([["levels.json.unreadable", file]]);
+  const { files, problems } = await importedLevels('{"version":2}', file);
+  expect(files).toEqual({ "levels.json": '{"version":2}', "levels.json.unreadable": file });
   expect(problems).toEqual([expect.stringContaining("newer version")]);
 });
 
-test("importing a work file never overwrites a file that was set aside", () => {
-  const aside = (text: string) => new Map([["levels.json.unreadable", text]]);
-  const { kept, written } = openWorkFile(aside("mine"), workFile(aside("theirs")), new Date(0));
-  expect([...kept, ...written]).toEqual([["levels.json.unreadable-2", "theirs"]]);
+test("importing a work file never overwrites a file that was set aside", async () => {
+  const { files } = await imported(
+    { "levels.json.unreadable": "mine" },
+    { "levels.json.unreadable": "theirs" },
+  );
+  expect(files).toEqual({ "levels.json.unreadable": "mine", "levels.json.unreadable-2": "theirs" });
 });
 
-test("importing a work file refuses levels that exceed the limit of their file", () => {
+test("importing a work file refuses levels that exceed the limit of their file", async () => {
   const padded = serialiseLevels({ 2: game("b", 5) }) + " ".repeat(fileLimits.text.bytes);
-  const { kept, written, problems } = imported(serialiseLevels({}), padded);
-  expect([...kept, ...written]).toEqual([]);
+  const { changed, problems } = await importedLevels(serialiseLevels({}), padded);
+  expect(changed).toEqual([]);
   expect(problems).toEqual([expect.stringContaining("16 MB")]);
 });

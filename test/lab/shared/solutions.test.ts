@@ -2,16 +2,20 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { filesInBrowser } from "../../../src/lab/client/in-browser/storage.ts";
-import { Solutions, type SolutionFiles } from "../../../src/lab/shared/solutions.ts";
+import { Solutions } from "../../../src/lab/shared/solutions.ts";
 import { blockBrowserStorage, storeFile } from "../client/browser-storage.ts";
 import { folderOfTest } from "../../support/folders.ts";
-import { solutionFilesOnDisk } from "../../../src/lab/server/work-folder.ts";
+import { WorkStore } from "../../../src/lab/shared/storage/store.ts";
+import { WorkFolder } from "../../../src/lab/server/storage/folder.ts";
 
 interface Backend {
-  readonly files: SolutionFiles;
+  readonly solutions: Solutions;
   /** Another program or page writes a file of the exercise "ballots". */
   readonly writeElsewhere: (name: string, text: string) => Promise<unknown>;
 }
+
+const stub = "// the stub\n";
+const solutionsIn = (work: WorkStore) => new Solutions(work, { stub: async () => stub, place: () => "" });
 
 async function onDisk(): Promise<Backend> {
   const folder = folderOfTest();
@@ -20,13 +24,13 @@ async function onDisk(): Promise<Backend> {
     await mkdir(dirname(file), { recursive: true });
     await writeFile(file, text);
   };
-  return { files: solutionFilesOnDisk(join(folder, "exercises")), writeElsewhere };
+  return { solutions: solutionsIn(new WorkFolder(folder).work), writeElsewhere };
 }
 
 async function inBrowser(): Promise<Backend> {
   await blockBrowserStorage();
   return {
-    files: filesInBrowser(async () => "// the stub\n"),
+    solutions: solutionsIn(new WorkStore(filesInBrowser(async () => false))),
     writeElsewhere: async (name, text) => storeFile(`exercises/ballots/${name}`, text),
   };
 }
@@ -36,9 +40,7 @@ describe.each([
   ["in a browser", inBrowser],
 ])("Solutions %s", (_, backend) => {
   test("returns the stub until a solution is saved", async () => {
-    const { files } = await backend();
-    const solutions = new Solutions(files);
-    const stub = await files.stub("ballots");
+    const { solutions } = await backend();
     expect(await solutions.read("ballots")).toMatchObject({ text: stub, revision: null });
     const saved = await solutions.save("ballots", "// mine\n", null);
     expect(saved).toMatchObject({ kind: "saved", solution: { text: "// mine\n" } });
@@ -46,8 +48,7 @@ describe.each([
   });
 
   test("reports a conflict with another program's change, unless the texts are equal", async () => {
-    const { files, writeElsewhere } = await backend();
-    const solutions = new Solutions(files);
+    const { solutions, writeElsewhere } = await backend();
     await solutions.save("ballots", "// mine\n", null);
     const { revision } = await solutions.read("ballots");
     await writeElsewhere("ballots.ts", "// theirs\n");
@@ -60,15 +61,13 @@ describe.each([
   });
 
   test("rejects one of two concurrent saves", async () => {
-    const solutions = new Solutions((await backend()).files);
+    const { solutions } = await backend();
     const saves = ["// one\n", "// two\n"].map(async (text) => solutions.save("ballots", text, null));
     expect((await Promise.all(saves)).map(({ kind }) => kind).toSorted()).toEqual(["conflict", "saved"]);
   });
 
   test("backs up each distinct attempt except the stub, and lists the newest first", async () => {
-    const { files, writeElsewhere } = await backend();
-    const solutions = new Solutions(files);
-    const stub = await files.stub("ballots");
+    const { solutions, writeElsewhere } = await backend();
     for (const text of ["// one\n", "// one\n", stub]) await solutions.keep("ballots", text);
     await writeElsewhere("ballots.attempt-10.ts", "// ten\n");
     const kept = await solutions.keep("ballots", "// two\r\n");
@@ -76,5 +75,31 @@ describe.each([
     expect(await solutions.attempt("ballots", "ballots.attempt-1.ts")).toBe("// one\n");
     expect(await solutions.attempt("ballots", "ballots.ts")).toBeNull();
     expect(await solutions.attempt("ballots", "ballots.attempt-9.ts")).toBeNull();
+  });
+});
+
+describe("when an editor saves over a solution on disk", () => {
+  async function overwritten(text: string) {
+    const { solutions, writeElsewhere } = await onDisk();
+    await solutions.save("ballots", "// first\n// an hour of work\n", null);
+    await writeElsewhere("ballots.ts", text);
+    return solutions;
+  }
+
+  test("the lab's text is offered until the learner chooses, and then stays an attempt", async () => {
+    const solutions = await overwritten("// first\n// from an older buffer\n");
+    const { text, other } = await solutions.read("ballots");
+    expect([text, other?.text]).toEqual([
+      "// first\n// from an older buffer\n",
+      "// first\n// an hour of work\n",
+    ]);
+    const [attempt] = await solutions.settle("ballots", other!.id);
+    expect(await solutions.attempt("ballots", attempt!.name)).toBe(other!.text);
+    expect((await solutions.read("ballots")).other).toBeUndefined();
+  });
+
+  test("nothing is offered if the editor has only added and indented lines", async () => {
+    const solutions = await overwritten("// first\n// more\n  // an hour of work\n");
+    expect((await solutions.read("ballots")).other).toBeUndefined();
   });
 });

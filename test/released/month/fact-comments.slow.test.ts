@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readNotebook, writeNotebook } from "../../../src/kernel/ipynb/index.ts";
 import { Catalogue } from "../../../src/lab/server/lessons/catalogue.ts";
-import { CopiesOnDisk } from "../../../src/lab/server/work-folder.ts";
+import { WorkFolder } from "../../../src/lab/server/storage/folder.ts";
 import { lessonCells } from "../../../src/lab/shared/cells.ts";
 import { emptyHistory, recordEvent } from "../../../src/lab/shared/review-history.ts";
 import { reviewQuestions, planReview, studiedLesson } from "../../../src/lab/shared/recall.ts";
@@ -22,7 +22,7 @@ describe("when the released lessons lose their fact comments", needs(whyNoHistor
   let folder = "";
   const [before, after] = [() => join(folder, "before"), () => join(folder, "after")];
   const copiesOf = (course: string, work: string) =>
-    new WorkingCopies(new CopiesOnDisk(work), new Catalogue(course));
+    new WorkingCopies(new WorkFolder(work), new Catalogue(course));
 
   beforeAll(async () => {
     folder = await mkdtemp(join(tmpdir(), "fact-comments-"));

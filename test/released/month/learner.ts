@@ -4,7 +4,7 @@ import type { LessonCell } from "../../../src/lab/host/lessons.ts";
 import { Catalogue, type LessonFile } from "../../../src/lab/server/lessons/catalogue.ts";
 import { lessonCells } from "../../../src/lab/shared/cells.ts";
 import { namesIn } from "../../../src/lab/shared/needed-cells.ts";
-import { CopiesOnDisk } from "../../../src/lab/server/work-folder.ts";
+import { WorkFolder } from "../../../src/lab/server/storage/folder.ts";
 import { WorkingCopies } from "../../../src/lab/shared/working-copies.ts";
 
 /** What a learner has left in a lesson. */
@@ -80,7 +80,7 @@ export async function study(
   hasProgressFormat = false,
 ): Promise<readonly Deed[]> {
   const catalogue = new Catalogue(lessons);
-  const store = new CopiesOnDisk(work);
+  const store = new WorkFolder(work);
   const copies = new WorkingCopies(store, catalogue);
   const deeds: Deed[] = [];
   for (const { slug } of await catalogue.list()) {

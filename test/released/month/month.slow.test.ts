@@ -7,7 +7,7 @@ import { type Cell, type Notebook } from "../../../src/kernel/ipynb/index.ts";
 import { titlesIn } from "../../../src/kernel/ipynb/markdown.ts";
 import type { LessonFile } from "../../../src/lab/server/lessons/catalogue.ts";
 import { Catalogue } from "../../../src/lab/server/lessons/catalogue.ts";
-import { CopiesOnDisk } from "../../../src/lab/server/work-folder.ts";
+import { WorkFolder } from "../../../src/lab/server/storage/folder.ts";
 import { lessonCells } from "../../../src/lab/shared/cells.ts";
 import { errataOf } from "../../../src/lab/shared/errata.ts";
 import { sectionState, splitIntoSections, toSectionCell } from "../../../src/lab/shared/sections.ts";
@@ -178,7 +178,7 @@ async function labAfter(release: string) {
   const folder = folderOfTest();
   await copyMonth(release, folder);
   const work = join(folder, "work");
-  const copies = new WorkingCopies(new CopiesOnDisk(work), new Catalogue(todaysLessons));
+  const copies = new WorkingCopies(new WorkFolder(work), new Catalogue(todaysLessons));
   const startPage = async () => Promise.all(lessons.map(async (lesson) => copies.summary(lesson, [])));
   const corrected = async () =>
     (await startPage()).flatMap(({ slug, isCorrected }) => (isCorrected ? slug.split("-")[0] : []));

@@ -8,7 +8,7 @@ import { namesIn } from "../../../src/lab/shared/needed-cells.ts";
 import { packageRoot } from "../../../src/judge/study/package-root.ts";
 import { withoutProgressFormat, writeReleased } from "./course.ts";
 import { study, type Deed } from "./learner.ts";
-import { CopiesOnDisk } from "../../../src/lab/server/work-folder.ts";
+import { WorkFolder } from "../../../src/lab/server/storage/folder.ts";
 import { WorkingCopies } from "../../../src/lab/shared/working-copies.ts";
 
 /** A deed of the learner, and what has become of it in today's course. */
@@ -60,14 +60,14 @@ export async function update(
   work: string,
   course = todaysLessons,
 ): Promise<Copies> {
-  const copies = new WorkingCopies(new CopiesOnDisk(work), new Catalogue(course));
+  const copies = new WorkingCopies(new WorkFolder(work), new Catalogue(course));
   for (const lesson of lessons) {
     const copy = await copies.open(lesson);
     if (copy !== null) await copies.save(lesson, copy.revision, lessonCells(copy.notebook));
   }
   return copiesIn(
     work,
-    lessons.filter(({ slug }) => existsSync(new CopiesOnDisk(work).fileOf(slug))),
+    lessons.filter(({ slug }) => existsSync(new WorkFolder(work).fileOf(slug))),
   );
 }
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import type { LessonCell } from "../../../src/lab/host/lessons.ts";
 import { Catalogue, type LessonFile } from "../../../src/lab/server/lessons/catalogue.ts";
-import { CopiesOnDisk } from "../../../src/lab/server/work-folder.ts";
+import { WorkFolder } from "../../../src/lab/server/storage/folder.ts";
 import { lessonCells } from "../../../src/lab/shared/cells.ts";
 import { earlierWorkId } from "../../../src/lab/shared/earlier-work.ts";
 import { findDependencies } from "../../../src/lab/shared/needed-cells.ts";
@@ -89,7 +89,7 @@ async function solveAndUpdate(release: Release) {
   const folder = folderOfTest();
   const [course, work] = [join(folder, "released"), join(folder, "work")];
   await writeReleased(release, course);
-  const copies = new WorkingCopies(new CopiesOnDisk(work), new Catalogue(course));
+  const copies = new WorkingCopies(new WorkFolder(work), new Catalogue(course));
   const tasks = [];
   for (const lesson of await lessonsIn(course)) {
     const cells = solveAll(lesson);

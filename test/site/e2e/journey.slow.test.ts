@@ -5,6 +5,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { withServiceWorker } from "../../../src/site/service-worker.ts";
 import { fillEditor } from "../../support/browser.ts";
 import { LessonOnPage } from "../../lab/e2e/local/lab-page.ts";
+import { checkOwnNotebook } from "../../lab/e2e/local/own-notebook.ts";
 import { SiteVisit } from "./site-visit.ts";
 import { describeInBrowser } from "../../lab/e2e/local/suite.ts";
 
@@ -30,6 +31,10 @@ describeInBrowser("a learner on the static site", {}, () => {
     await new LessonOnPage(page).kernelIs("idle");
     await runFirst();
     expect(await page.locator("#lab\\:text").count()).toBe(0);
+  });
+
+  test("is told when the course works offline", async () => {
+    await page.getByText("The course is now stored in this browser").waitFor({ timeout: 120_000 });
   });
 
   test("passes an exercise", async () => {
@@ -64,6 +69,13 @@ describeInBrowser("a learner on the static site", {}, () => {
     await new LessonOnPage(page).isSaved();
   });
 
+  test("works in a notebook of their own, still offline", async () => {
+    await page.goto(visit.server.address);
+    await page.getByLabel("Name of a new notebook").fill("scratch");
+    await page.keyboard.press("Enter");
+    await checkOwnNotebook(page);
+  });
+
   test("exports their work and imports it in another browser", async () => {
     await page.goto(visit.server.address);
     const saving = page.waitForEvent("download");
@@ -77,6 +89,7 @@ describeInBrowser("a learner on the static site", {}, () => {
     await other.getByText("Your work has been imported.").waitFor();
     await other.reload();
     await other.locator(".exercises .passed", { hasText: "The acceptor" }).waitFor();
+    await other.getByRole("link", { name: "sums & more #1.ipynb" }).waitFor();
     // Lessons 02 and 05 are begun, but no section is done: the question before each first cell is unanswered.
     expect(await other.locator(".lessons .progress", { hasText: "0 of" }).count()).toBe(2);
   });

@@ -208,6 +208,52 @@ describe("a workshop", needs(whyNoBrowser), () => {
     await device.context().close();
   });
 
+  it("asks a stale device to choose, and exports the work of both", async () => {
+    const phone = await (await browser.newContext(withoutOfflineCache)).newPage();
+    await phone.goto(link);
+    await phone.getByText("Your work from another device has been loaded.").waitFor();
+    const addLine = async (page: Page, line: string): Promise<void> => {
+      await page.getByRole("textbox", { name: "Your solution" }).press("ControlOrMeta+Home");
+      const sent = page.waitForResponse((response) => response.request().postData()?.includes(line) === true);
+      await page.keyboard.insertText(`${line}\n`);
+      await sent;
+    };
+    await phone.goto(`${room.address}exercises/quorum/`);
+    await phone.getByRole("textbox", { name: "Your solution" }).click();
+    await addLine(ben, "// from the laptop");
+    await addLine(phone, "// from the phone");
+    await phone.getByRole("region", { name: "Two versions" }).getByText("laptop").waitFor();
+    expect(await phone.getByRole("textbox", { name: "Your solution" }).textContent()).toContain(
+      "from the phone",
+    );
+
+    await addLine(ben, "// later on the laptop");
+    await phone.getByRole("link", { name: "Paxos Lab" }).first().click();
+    const download = phone.waitForEvent("download");
+    await phone.getByRole("button", { name: "Save all work to a file" }).click();
+    const file = await readFile(await (await download).path(), "utf8");
+    for (const line of ["from the phone", "later on the laptop"]) expect(file).toContain(line);
+    await phone.context().close();
+  });
+
+  it("records in the lesson a vote that is cast in the bar of another page", async () => {
+    const page = await join_("Dev");
+    await page.goto(room.address);
+    await instructor.getByRole("button", { name: "“Agree”", exact: true }).click();
+    await instructor.getByRole("button", { name: /^Ask the question/ }).click();
+    await page.locator(".room-choices").getByLabel("all three").check();
+    const exported = async (): Promise<string> => {
+      const download = page.waitForEvent("download");
+      await page.getByRole("button", { name: "Save all work to a file" }).dispatchEvent("click");
+      return JSON.parse(await readFile(await (await download).path(), "utf8")).files[
+        "lessons/01-bmc-meeting.ipynb"
+      ];
+    };
+    await page.waitForRequest((request) => request.postData()?.includes("01-bmc-meeting.ipynb") === true);
+    expect(await exported()).toContain('"choice": "all three"');
+    await page.context().close();
+  });
+
   it("loads without waiting for an unresponsive server, and shows a notice", async () => {
     const device = await (await browser.newContext(withoutOfflineCache)).newPage();
     await device.route("**/room/**", () => undefined);

@@ -2,24 +2,23 @@
  * Copies the course into the work folder, because JupyterLab saves a notebook in place and must never write to the
  * course's own files.
  */
-import { existsSync } from "node:fs";
 import { cp, readdir } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
 import { catalogue } from "../../../judge/core/index.ts";
-import { makeFolder, readText, writeAtomically, isSystemError } from "../../../platform/files/index.ts";
+import { AccessError, readText, writeAtomically } from "../../../platform/files/index.ts";
 import {
-  NotebookFileError,
   NotebookFormatError,
   readNotebook,
   serializeNotebook,
-  writeNotebook,
   type Notebook,
 } from "../../../kernel/ipynb/index.ts";
 import type { KernelSpec } from "../../../kernel/client/index.ts";
 import { packageRoot } from "../../../judge/study/package-root.ts";
-import { layOut, linkPackage, updateExercise, updateUntouched } from "../../../judge/study/stubs.ts";
+import { layOut, linkPackage, updateExercise } from "../../../judge/study/stubs.ts";
 import { rewriteLinks } from "./manual-links.ts";
-import { byCells } from "../../../lab/server/lessons/by-cells.ts";
+import { isAsHandedOut, updatedCopy } from "../../../lab/server/lessons/jupyter-copy.ts";
+import { WorkFolder } from "../../../lab/server/storage/folder.ts";
+import type { WorkChange } from "../../../lab/shared/storage/change.ts";
 import { withFigures } from "./figures.ts";
 import { withStandaloneGames } from "./games.ts";
 
@@ -38,7 +37,7 @@ export interface Destination {
   readonly kernel: Pick<KernelSpec, "name" | "displayName" | "language">;
 }
 
-/** Adds the lessons and exercises that are missing, and updates those that the learner has not changed. */
+/** Adds the lessons and exercises that are missing, and updates whatever the learner has not changed in the others. */
 export async function copyCourse(destination: Destination): Promise<void> {
   const { work, exercises } = destination;
   await copyLessons(destination);
@@ -52,22 +51,54 @@ export async function copyCourse(destination: Destination): Promise<void> {
 }
 
 async function copyLessons(destination: Destination): Promise<void> {
-  const { work, kernel } = destination;
-  const [course, folder] = [join(packageRoot, lessonsFolder), join(work, lessonsFolder)];
-  makeFolder(folder);
-  const texts: Record<string, string> = {};
+  const { work, exercises, kernel } = destination;
+  const [course, store] = [join(packageRoot, lessonsFolder), new WorkFolder(work, exercises).work];
   for (const name of (await readdir(course)).filter((file) => file.endsWith(".ipynb"))) {
+    const path = `${lessonsFolder}/${name}`;
     const lesson = withFigures(withStandaloneGames(await readNotebook(join(course, name))));
     const cells = lesson.cells.map((cell) =>
       cell.cell_type === "markdown"
-        ? { ...cell, source: withLocalLinks(`${lessonsFolder}/${name}`, cell.source, destination) }
+        ? { ...cell, source: withLocalLinks(path, cell.source, destination) }
         : cell,
     );
-    texts[name] = serializeNotebook(withKernel({ ...lesson, cells }, kernel));
-    if (!existsSync(join(folder, name))) await writeAtomically(join(folder, name), texts[name]);
+    const outcome = await store.change(path, (change) =>
+      updateCopy(change, path, { ...lesson, cells }, kernel),
+    );
+    if (outcome instanceof Error) reportUnreadable(outcome, store.files.place(path));
+    else if (outcome !== null)
+      console.log(
+        `Updated ${name} and kept your work in it. The earlier copy is ${store.files.place(outcome)}.`,
+      );
   }
-  await updateUntouched(folder, texts, byCells);
-  for (const name of Object.keys(texts)) await selectKernel(join(folder, name), kernel);
+}
+
+/** @returns the path of the backup if one was needed, or why the copy has to be left as it is. */
+function updateCopy(
+  change: WorkChange,
+  path: string,
+  lesson: Notebook,
+  kernel: Destination["kernel"],
+): string | Error | null {
+  let copy: Notebook | null;
+  try {
+    copy = change.notebook(path);
+  } catch (error) {
+    return error as Error;
+  }
+  const merged = updatedCopy(copy, lesson);
+  if (merged !== null && copy !== null && !isAsHandedOut(copy))
+    return change.replace(path, withKernel(merged, kernel));
+  const { name } = (copy?.metadata["kernelspec"] ?? {}) as { readonly name?: unknown };
+  if (merged !== null || name !== kernel.name)
+    change.write(path, serializeNotebook(withKernel(merged ?? copy!, kernel)));
+  return null;
+}
+
+function reportUnreadable(error: Error, file: string): void {
+  const isDamaged = error instanceof NotebookFormatError;
+  const message = isDamaged ? file + error.message.slice(error.path.length) : error.message;
+  const advice = error instanceof AccessError ? "" : " Move the file away to get a new copy of the lesson.";
+  process.stderr.write(`paxoslab: ${message}${advice}\n`);
 }
 
 async function copyReference(destination: Destination): Promise<void> {
@@ -107,17 +138,4 @@ function copyOf(path: string, { work, exercises }: Destination): string | null {
 function withKernel(notebook: Notebook, { name, displayName, language }: Destination["kernel"]): Notebook {
   const kernelspec = { display_name: displayName, language, name };
   return { ...notebook, metadata: { ...notebook.metadata, kernelspec } };
-}
-
-/** Changes the kernel of a copy that the learner has worked in, and nothing else. A damaged copy is left as it is. */
-async function selectKernel(file: string, kernel: Destination["kernel"]): Promise<void> {
-  try {
-    const copy = await readNotebook(file);
-    const { name } = (copy.metadata["kernelspec"] ?? {}) as { readonly name?: unknown };
-    if (name !== kernel.name) await writeNotebook(file, withKernel(copy, kernel));
-  } catch (error) {
-    if (!(error instanceof NotebookFormatError || error instanceof NotebookFileError)) throw error;
-    const advice = isSystemError(error.cause) ? "" : " Move the file away to get a new copy of the lesson.";
-    process.stderr.write(`paxoslab: ${error.message}${advice}\n`);
-  }
 }

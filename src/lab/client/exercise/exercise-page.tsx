@@ -15,7 +15,8 @@ import { Link, Button } from "../ui/controls.tsx";
 import { Comparison, SolutionBar, Solution } from "./solution.tsx";
 import { Ladder } from "./ladder.tsx";
 import { TaskText } from "./task.tsx";
-import { ReadOnlyCode } from "../editor/read-only-code.tsx";
+import { describeSafety } from "../model/drafts.ts";
+import { TwoVersions } from "../ui/two-versions.tsx";
 import { LostWithPage } from "../ui/work-file.tsx";
 import { number } from "valibot";
 import { storeJson, loadJson } from "../model/browser-store.ts";
@@ -63,16 +64,22 @@ function OpenExercise({ exercise, ...others }: Opened) {
     const opened = new ExerciseModel(host, exercise);
     setModel(opened);
     document.title = `${exercise.title} · Paxos Lab`;
-    // Ignore polling errors. An unreachable host is reported once there is something to save.
-    const poll = () => void (document.hidden || opened.solution.poll().catch(() => undefined));
-    const leave = () => void opened.solution.save();
-    const timer = setInterval(poll, pollIntervalMs);
-    document.addEventListener("visibilitychange", poll);
-    addEventListener("pagehide", leave);
+    const { saver } = opened.solution;
+    let isPolling = false;
+    const poll = async (): Promise<void> => {
+      if (document.hidden || isPolling) return;
+      isPolling = true;
+      // Ignore polling errors. An unreachable host is reported once there is something to save.
+      await saver.refresh().catch(() => undefined);
+      isPolling = false;
+    };
+    const closed = new AbortController();
+    const timer = setInterval(() => void poll(), pollIntervalMs);
+    document.addEventListener("visibilitychange", () => void poll(), { signal: closed.signal });
+    saver.watchPage(closed.signal);
     return () => {
       clearInterval(timer);
-      document.removeEventListener("visibilitychange", poll);
-      removeEventListener("pagehide", leave);
+      closed.abort();
       opened.close();
     };
   }, [host, exercise]);
@@ -205,7 +212,8 @@ function useCheckKey(model: ExerciseModel): void {
 
 /** Notices about failed saves and conflicts. */
 function ExerciseNotices({ model }: ExerciseProps) {
-  const state = model.solution.state.value;
+  const { saver, text } = model.solution;
+  const state = saver.state.value;
   const { entry, keepsWorkIn } = useHost();
   return (
     <div class="notices" aria-live="polite">
@@ -217,24 +225,11 @@ function ExerciseNotices({ model }: ExerciseProps) {
       )}
       {state.kind === "failed" && !entry?.isNeeded.value && (
         <p class="notice warning">
-          Your solution could not be saved: {state.message} Your changes are safe in this browser, and saving
-          will be retried.
+          Your solution could not be saved: {state.message} Saving will be retried. {describeSafety()}
           {keepsWorkIn === "files" && " If you stopped the lab, start it again with: npx paxoslab lab"}
         </p>
       )}
-      {state.kind === "conflict" && (
-        <section class="notice warning" aria-label="Two versions">
-          <span>
-            Another program has changed this file while you were typing. Your version is in the editor, and
-            the version on disk is shown here. The one that you do not choose is saved as an earlier attempt.
-          </span>
-          <div class="theirs">
-            <ReadOnlyCode text={state.current.text} label="The version on disk" />
-          </div>
-          <Button onClick={() => model.resolveConflict("mine")}>Keep mine</Button>
-          <Button onClick={() => model.resolveConflict("theirs")}>Use the version on disk</Button>
-        </section>
-      )}
+      <TwoVersions saver={saver} subject="solution" texts={(other) => [text.peek(), other]} />
       {model.message.value !== null && (
         <p class="notice warning">
           {model.message.value}

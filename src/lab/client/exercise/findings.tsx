@@ -19,18 +19,17 @@ export function Findings({ model, findings }: Props) {
     .flatMap(({ cause, related }) => [cause, ...related])
     .find((check) => check.showsHarm);
   const isHarmShown = harmful === first.cause || (harmful === runOf(first).check && harmful.run !== null);
-  // A project has no calls to paste, so its run comes first.
-  const isProject = model.exercise.stages !== undefined;
-  const run = <Run model={model} {...runOf(first)} />;
   return (
     <>
       <section class="cause" aria-labelledby="lab:cause">
         <h2 id="lab:cause">
           <FailureIcon /> <Sentence text={first.cause.name} />
         </h2>
-        <FailureDetails check={first.cause}>{isProject && run}</FailureDetails>
+        {/* The run comes before the calls, so that its marked step is in view on a laptop. */}
+        <FailureDetails check={first.cause}>
+          <Run model={model} {...runOf(first)} />
+        </FailureDetails>
         <Hints model={model} />
-        {!isProject && run}
         <RelatedChecks model={model} cases={first.related} />
       </section>
       {harmful !== undefined && !isHarmShown && (

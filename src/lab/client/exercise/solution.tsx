@@ -85,7 +85,8 @@ const saveLabels = {
 
 /** The bar with the save status, the earlier attempts and the reset button. */
 export function SolutionBar({ model }: ExerciseProps) {
-  const { attempts, revision, state } = model.solution;
+  const { attempts, saver } = model.solution;
+  const { state, base } = saver;
   const { place } = model.exercise.solution;
   const isFile = useHost().keepsWorkIn === "files";
   const [isAsking, setIsAsking] = useState(false);
@@ -97,11 +98,15 @@ export function SolutionBar({ model }: ExerciseProps) {
     <div class="keep">
       <p>
         <span class="save" data-state={state.value.kind}>
-          {state.value.kind === "saved" && revision.value === null
+          {state.value.kind === "saved" && base.value.revision === null
             ? "Your first edit will be saved in"
             : saveLabels[state.value.kind]}
         </span>{" "}
-        {isFile ? <code>{place}</code> : place}
+        {isFile ? (
+          <code title={place}>{model.isDebugging.value ? `${model.exercise.slug}.ts` : place}</code>
+        ) : (
+          place
+        )}
       </p>
       {attempts.value.length > 0 && (
         <details class="attempts">

@@ -27,7 +27,7 @@ export function TaskText({ model, isWide }: ExerciseProps & { readonly isWide: b
           <Markdown text={task.contract} lang={lang} />
         </details>
       )}
-      {isFile && model.solution.revision.value !== null && (
+      {isFile && model.solution.saver.base.value.revision !== null && (
         <p class="soft">
           Your solution is the file <code>{exercise.solution.place}</code>. You can also edit it in your own
           editor, and this page will pick up the changes.

@@ -28,6 +28,7 @@ import type * as FrontParts from "../front/parts.tsx";
 import type { PageHost } from "../../host/host.ts";
 import { licenceLinks } from "../../host/licence-files.ts";
 import { dayOf } from "../../shared/review-history.ts";
+import { LeftDrafts } from "./left-drafts.tsx";
 import { OwnNotebooks } from "./own-notebooks.tsx";
 
 /** The start page: where to begin or continue, a level to play, and the lessons with the learner's progress. */
@@ -52,6 +53,7 @@ export function HomePage() {
       <Header>{state.kind === "ready" && <state.value.front.PartLinks />}</Header>
       {state.kind === "failed" && (
         <LoadError message={state.message} retry={retry}>
+          <LeftDrafts />
           <WorkFile />
         </LoadError>
       )}
@@ -69,13 +71,13 @@ interface CourseProps {
 
 function CourseView({ course, front, recall }: CourseProps) {
   const page = useRef<HTMLElement>(null);
-  const { notebooks } = useHost();
   useReadingPosition(page, null);
   const paths = availablePaths(course.lessons);
   const path = chosenPath(course);
   return (
     <main ref={page}>
       {course.plan && <div dangerouslySetInnerHTML={{ __html: course.plan.html }} />}
+      <LeftDrafts />
       <CourseUpdate lessons={course.lessons} />
       {/* An import may change which level is next, and its game. */}
       <front.FrontStory
@@ -102,7 +104,7 @@ function CourseView({ course, front, recall }: CourseProps) {
           <Exercises exercises={course.exercises} />
         </section>
       )}
-      {notebooks && <OwnNotebooks files={notebooks} />}
+      <OwnNotebooks />
       <front.Afterword />
       <footer class="colophon">
         Your copies of the lessons are saved in <code>{course.workFolder}</code>.
@@ -137,15 +139,25 @@ function CourseUpdate({ lessons }: Pick<Course, "lessons">) {
 function Lessons({ lessons, path }: Pick<Course, "lessons"> & { readonly path: CoursePath }) {
   if (lessons.length === 0) return <p>No lessons found: the folder contains no notebooks (*.ipynb).</p>;
   const onPath = new Map(lessonsOnPath(path, lessons).map((lesson) => [lesson.slug, lesson]));
+  /** Adds the exercises that the learner has begun, even if they are not on the path. */
+  const withBegun = (lesson: LessonSummary): LessonSummary => {
+    const all = lessons.find(({ slug }) => slug === lesson.slug)!.exercises;
+    return {
+      ...lesson,
+      exercises: all.filter((one) => one.state !== "untouched" || lesson.exercises.includes(one)),
+    };
+  };
+  const isBegun = ({ progress, problem, exercises }: LessonSummary): boolean =>
+    progress !== null || problem !== undefined || exercises.some(({ state }) => state !== "untouched");
   return partsOf(lessonsOnPath(wholeCourse, lessons)).map(({ title, lessons: part }) => {
-    const listed = part.flatMap(({ slug }) => onPath.get(slug) ?? []);
-    const others = part.filter(({ slug }) => !onPath.has(slug));
+    const listed = part.flatMap(({ slug }) => onPath.get(slug) ?? []).map(withBegun);
+    const others = part.filter(({ slug }) => !onPath.has(slug)).map(withBegun);
     return (
       <div key={title} class="part">
         {title !== null && listed.length > 0 && <h3>{title}</h3>}
         {listed.length > 0 && <LessonList lessons={listed} />}
         {others.length > 0 && (
-          <details open={others.some(({ progress, problem }) => progress !== null || problem !== undefined)}>
+          <details open={others.some(isBegun)}>
             <summary>
               {listed.length > 0 ? "The rest of the course" : title}{" "}
               <small>{formatCount(others.length, "lesson")}</small>

@@ -1,12 +1,17 @@
 import { useState } from "preact/hooks";
-import { useLoaded } from "../ui/loading.tsx";
+import { workVersion } from "../model/tabs.ts";
+import { useHost, useLoaded } from "../ui/loading.tsx";
 import { lessonUrl } from "../address.ts";
 import { Link, Button, navigate } from "../ui/controls.tsx";
-import type { NotebookFiles } from "../../host/host.ts";
 
-/** A form for opening or creating a notebook in any folder, with a list of recent ones. */
-export function OwnNotebooks({ files }: { readonly files: NotebookFiles }) {
-  const { state } = useLoaded(async () => files.recent(), "recent");
+/** How many notebooks on disk are listed. The others can be opened by their paths. */
+const maxRecent = 12;
+
+/** A form for opening or creating a notebook in any folder or in the browser, with a list of recent ones. */
+export function OwnNotebooks() {
+  const { notebooks: files, keepsWorkIn } = useHost();
+  const hasFolders = keepsWorkIn === "files";
+  const { state } = useLoaded(async () => files.recent(), `recent ${workVersion.value}`);
   const [path, setPath] = useState<string | null>(null);
   const [problem, setProblem] = useState("");
   const { state: completions } = useLoaded(
@@ -24,21 +29,21 @@ export function OwnNotebooks({ files }: { readonly files: NotebookFiles }) {
       {state.kind === "failed" && <p role="alert">{state.message}</p>}
       {state.kind === "ready" && state.value.length > 0 && (
         <ul class="exercises">
-          {state.value.map((notebook) => (
+          {state.value.slice(0, hasFolders ? maxRecent : undefined).map((notebook) => (
             <li key={notebook.slug}>
               <Link to={lessonUrl(notebook.slug)}>{notebook.path}</Link>
             </li>
           ))}
         </ul>
       )}
-      <form class="enter" onSubmit={(event) => (event.preventDefault(), go("open"))}>
+      <form class="enter" onSubmit={(event) => (event.preventDefault(), go(hasFolders ? "open" : "create"))}>
         <label>
-          Path of a notebook, in any folder
+          {hasFolders ? "Path of a notebook, in any folder" : "Name of a new notebook"}
           <input
             list="lab:paths"
             autocomplete="off"
             spellcheck={false}
-            placeholder="~/sales.ipynb"
+            placeholder={hasFolders ? "~/sales.ipynb" : "sales"}
             onFocus={({ currentTarget }) => setPath(currentTarget.value)}
             onInput={({ currentTarget }) => (setPath(currentTarget.value), setProblem(""))}
           />
@@ -46,7 +51,7 @@ export function OwnNotebooks({ files }: { readonly files: NotebookFiles }) {
         <datalist id="lab:paths">
           {completions.kind === "ready" && completions.value.map((one) => <option key={one} value={one} />)}
         </datalist>
-        <Button type="submit">Open notebook</Button>
+        {hasFolders && <Button type="submit">Open notebook</Button>}
         <Button onClick={() => go("create")}>Create notebook</Button>
         {problem !== "" && <p role="alert">{problem}</p>}
       </form>

@@ -7,7 +7,8 @@ import {
   type ExerciseProgress,
   type Progress,
 } from "../../../judge/study/progress-record.ts";
-import type { SolutionFiles } from "../../shared/solutions.ts";
+import { progressPath, solutionPath } from "../../shared/storage/paths.ts";
+import { isInScope, type Files, type Scope } from "../../shared/storage/store.ts";
 import { abortOnPageHide } from "./transactions.ts";
 
 /** One of the learner's files in IndexedDB. Its key is the path that it has in a work file. */
@@ -78,20 +79,31 @@ export async function readFile(path: string): Promise<StoredFile | undefined> {
 }
 
 /** All files under a folder such as `exercises/acceptor/`, by path. */
-export async function readFolder(folder = ""): Promise<ReadonlyMap<string, StoredFile>> {
+export const readFolder = async (folder: string): Promise<ReadonlyMap<string, StoredFile>> =>
+  readFiles([`${folder}*`]);
+
+async function readFiles(scope: Scope): Promise<ReadonlyMap<string, StoredFile>> {
   const transaction = begin(await databaseOrNull(), "readonly");
-  if (!transaction) return new Map([...inMemory].filter(([path]) => path.startsWith(folder)));
-  return filesOf(transaction, IDBKeyRange.bound(folder, `${folder}\uffff`));
+  return transaction ? filesOf(transaction, scope) : filesInMemory(scope);
 }
 
-/** @param wanted a path or a range of paths. Defaults to all files. */
-async function filesOf(
-  { store }: IDBPTransaction<Schema, ["files"], "readonly" | "readwrite">,
-  wanted?: string | IDBKeyRange,
-): Promise<ReadonlyMap<string, StoredFile>> {
-  const [paths, files] = await Promise.all([store.getAllKeys(wanted), store.getAll(wanted)]);
-  return new Map(paths.map((path, index) => [path, files[index]!]));
+type Transaction = IDBPTransaction<Schema, ["files"], "readonly" | "readwrite">;
+
+async function filesOf({ store }: Transaction, scope: Scope): Promise<ReadonlyMap<string, StoredFile>> {
+  const ranges = scope.map(async (wanted) => {
+    const prefix = wanted.slice(0, -1);
+    const range = wanted.endsWith("*") ? IDBKeyRange.bound(prefix, `${prefix}\uffff`) : wanted;
+    const [paths, files] = await Promise.all([store.getAllKeys(range), store.getAll(range)]);
+    return paths.map((path, index) => [path, files[index]!] as const);
+  });
+  return new Map((await Promise.all(ranges)).flat());
 }
+
+const filesInMemory = (scope: Scope): ReadonlyMap<string, StoredFile> =>
+  new Map([...inMemory].filter(([path]) => isInScope(path, scope)));
+
+const textsOf = (files: ReadonlyMap<string, StoredFile>): ReadonlyMap<string, string> =>
+  new Map([...files].map(([path, { text }]) => [path, text]));
 
 /** New contents by path. Null deletes the file. */
 type Changes = Readonly<Record<string, string | null>>;
@@ -111,20 +123,18 @@ export async function changeFile<T>(
   path: string,
   decide: (before: string | null, isTaken: (path: string) => boolean) => Decision<T>,
 ): Promise<T> {
-  return changeFolder((files) => decide(files.get(path) ?? null, (other) => files.has(other)), path);
+  return changeFolder((files) => decide(files.get(path) ?? null, (other) => files.has(other)), [`${path}*`]);
 }
 
-/** Like {@link changeFile}, but `decide` receives all files. @param only restricts the read to the paths that begin with it. */
+/** Like {@link changeFile}, but `decide` receives all files in the scope. */
 export async function changeFolder<T>(
   decide: (before: ReadonlyMap<string, string>) => Decision<T>,
-  only?: string,
+  scope: Scope = ["*"],
 ): Promise<T> {
   const transaction = begin(await database(), "readwrite");
   // The in-memory fallback is only atomic if nothing is awaited between the read and the write.
-  const before = transaction
-    ? await filesOf(transaction, only && IDBKeyRange.bound(only, `${only}\uffff`))
-    : inMemory;
-  const { write, result } = decide(new Map([...before].map(([path, { text }]) => [path, text])));
+  const before = transaction ? await filesOf(transaction, scope) : filesInMemory(scope);
+  const { write, result } = decide(textsOf(before));
   const changedAt = new Date().toISOString();
   for (const [path, text] of Object.entries(write)) {
     if (text === null) void (transaction?.store ?? inMemory).delete(path);
@@ -133,10 +143,21 @@ export async function changeFolder<T>(
   }
   // From here on, the write succeeds even if the page is left.
   transaction?.commit();
-  await transaction?.done;
+  await transaction?.done.catch((cause: Error | null) => {
+    // Chromium gives this error no message.
+    if (cause?.name === "QuotaExceededError")
+      throw new Error("This browser’s storage for the site is full.", { cause });
+    throw cause;
+  });
+  if (!transaction && Object.keys(write).length > 0) askBeforeClosing();
   requestPersistence();
   return result;
 }
+
+const confirmClosing = (event: Event): void => event.preventDefault();
+
+/** Work that is only in memory is lost with the page. Adding the same listener again has no effect. */
+const askBeforeClosing = (): void => globalThis.window?.addEventListener("beforeunload", confirmClosing);
 
 let hasAsked = false;
 
@@ -168,7 +189,7 @@ export function evictionWarning(userAgent: string): string {
 
 /** The learner's solution of an exercise, or the stub; null if there is no such exercise. */
 export async function solutionText(slug: string): Promise<string | null> {
-  const stored = await readFile(solutionFile(slug));
+  const stored = await readFile(solutionPath(slug));
   return stored?.text ?? (await siteFile(`exercises/${slug}/stub.ts`));
 }
 
@@ -200,13 +221,8 @@ export async function siteFile(path: string): Promise<string | null> {
   return text;
 }
 
-/** The path of a lesson's working copy within the learner's work. */
-export const lessonFile = (slug: string): string => `lessons/${slug}.ipynb`;
-export const solutionFile = (slug: string): string => `exercises/${slug}/${slug}.ts`;
-const progressFile = "progress.json";
-
 export async function readProgress(): Promise<Progress> {
-  const stored = await readFile(progressFile);
+  const stored = await readFile(progressPath);
   return progressOrEmpty(stored?.text ?? null);
 }
 
@@ -215,14 +231,14 @@ export async function updateProgress(
   slug: string,
   change: (before: ExerciseProgress) => ExerciseProgress,
 ): Promise<ExerciseProgress> {
-  return changeFile(progressFile, (text, isTaken) => {
+  return changeFile(progressPath, (text, isTaken) => {
     const { exercises } = progressOrEmpty(text);
     const isDamaged = text !== null && parseProgress(text) === null;
     const result = change(exercises[slug] ?? untouched);
     const next: Progress = { version: 1, exercises: { ...exercises, [slug]: result } };
     const write = {
-      [progressFile]: `${JSON.stringify(next, null, 2)}\n`,
-      ...(isDamaged && { [asidePath(progressFile, isTaken)]: text }),
+      [progressPath]: `${JSON.stringify(next, null, 2)}\n`,
+      ...(isDamaged && { [asidePath(progressPath, isTaken)]: text }),
     };
     return { write, result };
   });
@@ -231,25 +247,21 @@ export async function updateProgress(
 const progressOrEmpty = (text: string | null): Progress =>
   (text === null ? null : parseProgress(text)) ?? noProgress;
 
-/** Stores exercise files in IndexedDB. */
-export function filesInBrowser(stub: SolutionFiles["stub"]): SolutionFiles {
-  return {
-    place: () => (isStorageBlocked() ? "this page only" : "this browser"),
-    stub,
-    read: async (slug, name) => (await readFile(`exercises/${slug}/${name}`))?.text ?? null,
-    list: async (slug) => {
-      const folder = `exercises/${slug}/`;
-      return [...(await readFolder(folder))].map(([path, { changedAt }]) => ({
-        name: path.slice(folder.length),
-        keptAt: changedAt,
-      }));
-    },
-    write: async (slug, name, decide) => {
-      const path = `exercises/${slug}/${name}`;
-      await changeFile(path, (before) => {
-        const text = decide(before);
-        return { write: text === null ? {} : { [path]: text }, result: null };
-      });
-    },
-  };
-}
+/** The learner's files in IndexedDB. A change is one transaction, so it succeeds or fails as a whole. */
+export const filesInBrowser = (isHandedOut: Files["isHandedOut"]): Files => ({
+  isShared: false,
+  isHandedOut,
+  place: (path) => path,
+  list: async (prefix) =>
+    new Map([...(await readFolder(prefix))].map(([path, { changedAt }]) => [path, changedAt])),
+  read: async (scope) => textsOf(await readFiles(scope)),
+  change: async (scope, decide) =>
+    changeFolder((before) => {
+      const { kept, written } = decide(before);
+      const texts = [...kept, ...written].map(([path, write]) => [
+        path,
+        write === null || typeof write === "string" ? write : before.get(write.copyOf)!,
+      ]);
+      return { write: Object.fromEntries(texts) as Changes, result: new Map() };
+    }, scope),
+});

@@ -14,14 +14,15 @@ import {
 } from "../../../judge/study/notebook-check.ts";
 import { checkOwnText, type CheckTextOptions } from "./check-text.ts";
 import { loadText, type LoadModule } from "./kernel/modules.ts";
-import { readFile, solutionFile, siteFile } from "./storage.ts";
+import { solutionPath } from "../../shared/storage/paths.ts";
+import { readFile, siteFile } from "./storage.ts";
 
 /** Starts a nested worker from this worker's own script. */
 const startJudge = (): Worker => new Worker(self.location.href, { type: "module", name: "judge" });
 
 /** The learner's solution, or null if it is still the stub. */
 async function editedSolution(slug: string): Promise<string | null> {
-  const own = (await readFile(solutionFile(slug)))?.text;
+  const own = (await readFile(solutionPath(slug)))?.text;
   return own === undefined || own === (await siteFile(`exercises/${slug}/stub.ts`)) ? null : own;
 }
 

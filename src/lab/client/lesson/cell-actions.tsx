@@ -24,9 +24,10 @@ export function deleteCell(model: LessonModel, cell: CellModel): void {
   if (next) select(next.id);
 }
 
-/** The action buttons of a cell. Only the learner's own cells can be deleted. */
+/** The action buttons of a cell. Only the learner's own cells can be moved or deleted. */
 export function CellActions({ cell, model }: CellProps) {
   const add = (kind: CellModel["kind"]) => () => editCell(model.edits.insert("below", cell, kind));
+  const move = (direction: "up" | "down") => () => model.edits.move(direction, cell) && select(cell.id);
   return (
     <>
       {cell.kind !== "code" && (
@@ -42,9 +43,17 @@ export function CellActions({ cell, model }: CellProps) {
       </Action>
       <RestoreCellButton cell={cell} model={model} />
       {isLearnerCell(cell) && (
-        <Action label="Delete this cell" keys="d d" act={() => deleteCell(model, cell)}>
-          delete
-        </Action>
+        <>
+          <Action label="Move this cell up" keys={shortcutName("Ctrl", "Shift", "↑")} act={move("up")}>
+            up
+          </Action>
+          <Action label="Move this cell down" keys={shortcutName("Ctrl", "Shift", "↓")} act={move("down")}>
+            down
+          </Action>
+          <Action label="Delete this cell" keys="d d" act={() => deleteCell(model, cell)}>
+            delete
+          </Action>
+        </>
       )}
     </>
   );

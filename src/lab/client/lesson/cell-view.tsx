@@ -45,6 +45,7 @@ export function CellView({
 }: CellViewProps) {
   const hidden = useComputed(() => spoilers.partOf(cell)).value;
   const open = useComputed(() => spoilers.endingAt(cell)).value;
+  const isSelected = useComputed(() => model.edits.selectedWith(cell).length > 1).value;
   const host = useRef<HTMLDivElement>(null);
   const height = useRef<number | undefined>(undefined);
   const hasFigure = useComputed(() => figureCells.value.has(cell)).value;
@@ -65,7 +66,7 @@ export function CellView({
       </div>
     );
   return (
-    <div class="cell" ref={host}>
+    <div class={isSelected ? "cell selected" : "cell"} ref={host}>
       {hidden === "lead" && notice}
       {isDrawn ? (
         <RenderedCell cell={cell} model={model} position={position} headings={headings} hidden={hidden} />

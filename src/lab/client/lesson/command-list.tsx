@@ -4,7 +4,7 @@ import { lessonCommands, type CommandContext } from "./commands.ts";
 import { Button } from "../ui/controls.tsx";
 import { focusOf, isComposing, isKeyOfControl, isText, KeySequence, nameOf, isOptionAccent } from "./keys.ts";
 import { headerHeight } from "../ui/reading-position.ts";
-import { bufferKey, bufferPaste, focusedCell } from "./focus.ts";
+import { bufferKey, bufferPaste, focusedCell, select } from "./focus.ts";
 import { useListeners } from "../ui/hooks.ts";
 import { isTermExplained } from "./terms.ts";
 import { isMac, keyName } from "../ui/key-names.ts";
@@ -125,15 +125,35 @@ export function useCommands({
         const cell = focusedCell(model.cells.peek());
         consume(event);
         // Only navigation keys auto-repeat.
-        if (event.repeat && !/^(Arrow\w+|[jk])$/.test(name)) return;
+        if (event.repeat && !/^(?:(?:Shift-)?Arrow\w+|[jkJK])$/.test(name)) return;
         command.run({ model, spoilers, find, isListOpen, cell, isWriting: focus === "editor" });
       };
       // Listen in the capture phase, before the editors handle the keys.
       addEventListener("keydown", press, { capture: true, signal });
       addEventListener("paste", (event) => bufferPaste(event) && consume(event), { capture: true, signal });
+      followSelection(model, signal);
     },
     [model, spoilers, find, isListOpen],
   );
+}
+
+/** Ends a selection of several cells when the focus leaves it. In a lesson, Shift-click is left for selecting prose. */
+function followSelection({ cells, edits, isOwn }: CommandContext["model"], signal: AbortSignal): void {
+  const leave = ({ target }: Event): void => {
+    if (focusOf(target) !== "cell" || focusedCell(cells.peek()) !== edits.selection.peek()?.head)
+      edits.selection.value = null;
+  };
+  const click = (event: MouseEvent): void => {
+    const id =
+      event.target instanceof Element && event.target.closest<HTMLElement>("[data-cell]")?.dataset["cell"];
+    const [from, to] = [focusedCell(cells.peek()), cells.peek().find((cell) => cell.id === id)];
+    if (!isOwn || !event.shiftKey || !from || !to || from === to) return;
+    consume(event);
+    edits.select(from, to);
+    select(to.id);
+  };
+  addEventListener("focusin", leave, { signal });
+  addEventListener("mousedown", click, { capture: true, signal });
 }
 
 function consume(event: Event): void {
@@ -146,7 +166,8 @@ const hasPopup = (target: EventTarget | null): boolean =>
   target instanceof Element && target.closest(".cm-editor")?.querySelector(".cm-tooltip") instanceof Element;
 
 /** Whether an arrow key should scroll the page: when the selected cell extends beyond the viewport, or none is selected. */
-function isScrolling({ key, target }: KeyboardEvent, isOnCell: boolean): boolean {
+function isScrolling({ key, shiftKey, target }: KeyboardEvent, isOnCell: boolean): boolean {
+  if (shiftKey) return false;
   if (key !== "ArrowDown" && key !== "ArrowUp") return false;
   const cell = isOnCell && target instanceof Element ? target.closest("[data-cell]") : null;
   if (!cell) return focusOf(target) === "page";

@@ -1,7 +1,7 @@
 import type { Signal } from "@preact/signals";
 import { editors } from "../editor/lazy.ts";
 import { anywhere, commandMode, type Command } from "./keys.ts";
-import type { CellModel } from "../model/cell.ts";
+import { isLearnerCell, type CellModel } from "../model/cell.ts";
 import type { LessonModel } from "../model/lesson.ts";
 import type { Find } from "./find-bar.tsx";
 import { printWhenDrawn } from "../outputs/printing.ts";
@@ -117,6 +117,18 @@ const moving: readonly LessonCommand[] = [
     run: (context) => step(context, -1),
   },
   {
+    keys: ["Shift-ArrowDown", "J"],
+    description: "Select the next cell too",
+    where: ["cell"],
+    run: onCell((context) => extendSelection(context, 1)),
+  },
+  {
+    keys: ["Shift-ArrowUp", "K"],
+    description: "Select the previous cell too",
+    where: ["cell"],
+    run: onCell((context) => extendSelection(context, -1)),
+  },
+  {
     keys: ["q"],
     description: "Go to the next unanswered question",
     where: commandMode,
@@ -141,6 +153,8 @@ const changing: readonly LessonCommand[] = [
   ),
   onSelected("r", "Restore the cell’s original text", ({ model, cell }) => model.edits.restore(cell)),
   editing("d d", "Delete the cell", (edits, cell) => edits.remove(cell)),
+  editing("Ctrl-Shift-ArrowUp", "Move the cell up", (edits, cell) => edits.move("up", cell)),
+  editing("Ctrl-Shift-ArrowDown", "Move the cell down", (edits, cell) => edits.move("down", cell)),
   {
     keys: ["z", "Ctrl-z"],
     description: "Undo the last cell operation",
@@ -196,12 +210,12 @@ export const lessonCommands: readonly {
 ];
 
 function runCell({ model, cell }: CellContext): void {
+  for (const one of model.edits.selectedWith(cell)) if (one.kind === "code") model.run(one);
   if (cell.kind !== "code") {
     if (cell.isEditing.peek()) leave({ cell });
     return;
   }
   closePopups(cell);
-  model.run(cell);
   showResult(cell.id);
 }
 
@@ -212,13 +226,15 @@ function closePopups({ id }: CellModel): void {
 
 /**
  * Moves to the next cell, and stays in edit mode if that cell is code. When leaving a code cell it does not scroll, so
- * that the cell's output stays visible.
+ * that the cell's output stays visible. After the last cell it adds one, unless that is a lesson's closing text.
  */
-function advance({ spoilers, cell, isWriting }: CellContext): void {
-  const cells = spoilers.visibleCells;
+function advance({ model, spoilers, cell: focused, isWriting }: CellContext): void {
+  const [cells, cell] = [spoilers.visibleCells, model.edits.selectedWith(focused).at(-1)!];
   const next = cells[cells.indexOf(cell) + 1];
-  if (next === undefined) return;
   const mode = cell.kind === "code" ? "stay" : "scroll";
+  if (cell === model.cells.peek().at(-1) && (cell.kind === "code" || isLearnerCell(cell)))
+    return focusEditor(model.edits.insert("below", cell, "code").id, mode);
+  if (next === undefined) return;
   if (next.kind === "code" && isWriting && next.isCodeShown.peek()) focusEditor(next.id, mode);
   else select(next.id, mode);
 }
@@ -258,6 +274,13 @@ function step({ spoilers, cell }: CommandContext, by: 1 | -1): void {
   const cells = spoilers.visibleCells;
   const next = cell ? cells[cells.indexOf(cell) + by] : cellInWindow(cells);
   if (next) select(next.id);
+}
+
+function extendSelection({ model, spoilers, cell }: CellContext, by: 1 | -1): void {
+  const next = spoilers.visibleCells[spoilers.visibleCells.indexOf(cell) + by];
+  if (!next) return;
+  model.edits.select(cell, next);
+  select(next.id);
 }
 
 /** Undoes or redoes an edit, and selects a cell that reappears, or a neighbour if the selected cell disappears. */

@@ -40,7 +40,9 @@ export function EarlierCopyPage({ slug, name }: { readonly slug: string; readonl
       {state.kind === "ready" && !state.value && (
         <main class="trouble">
           <h1>No earlier copy</h1>
-          <p>An earlier copy is kept whenever an update or a reset replaces your work in this lesson.</p>
+          <p>
+            An earlier copy is kept whenever an update, a reset or another version replaces your work here.
+          </p>
         </main>
       )}
     </div>

@@ -38,7 +38,7 @@ import { EarlierCopyPage } from "./earlier-copy.tsx";
 import { Interrupt, RunAll, Toolbar, ToolsButton, useTools } from "./toolbar.tsx";
 import type { CellEdits } from "../model/cell-edits.ts";
 import type { KernelStatus } from "../../host/kernel.ts";
-import type { Saver, SaveState } from "../model/saver.ts";
+import type { SaveState } from "../model/saver.ts";
 
 interface Opened {
   readonly course: Course;
@@ -345,7 +345,7 @@ const saveLabels: Record<SaveState["kind"], string> = {
   conflict: "not saved",
 };
 
-function SavePill({ saver }: { readonly saver: Saver }) {
+function SavePill({ saver }: { readonly saver: LessonModel["saver"] }) {
   const { kind } = saver.state.value;
   if (useHost().work.isLostWithPage === true) return null;
   return (

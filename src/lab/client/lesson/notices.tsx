@@ -1,7 +1,10 @@
 import { Fragment } from "preact";
 import type { ChangeLink } from "../../host/lessons.ts";
 import { earlierCopyUrl, lessonUrl } from "../address.ts";
-import type { LessonModel } from "../model/lesson.ts";
+import { cellData } from "../model/cell.ts";
+import { describeSafety } from "../model/drafts.ts";
+import type { Cells } from "../model/lesson-document.ts";
+import { TwoVersions } from "../ui/two-versions.tsx";
 import { TokenForm, useHost } from "../ui/loading.tsx";
 import { LostWithPage } from "../ui/work-file.tsx";
 import { Button } from "../ui/controls.tsx";
@@ -14,8 +17,13 @@ export function Notices({ model }: LessonProps) {
       <LostWithPage save={async () => model.saver.save()} />
       <KernelNotice model={model} />
       <SaveNotice model={model} />
+      <TwoVersions
+        saver={model.saver}
+        subject={model.isOwn ? "notebook" : "lesson"}
+        texts={(other) => differingCells(model.cells.peek().map(cellData), other)}
+        chosen={(message) => (model.message.value = message)}
+      />
       <TabsNotice model={model} />
-      <UnsavedTextNotice model={model} />
       <Errata model={model} />
       <UpdateNotice model={model} />
       {model.message.value !== null && (
@@ -81,8 +89,8 @@ function KernelNotice({ model }: LessonProps) {
     case "dead":
       return (
         <div class="notice warning">
-          The kernel died; your text and outputs are safe. Its variables are lost, but after a restart each
-          cell first reruns the cells that it depends on.
+          The kernel died. Your text and outputs are unaffected. Its variables are lost, but after a restart
+          each cell first reruns the cells that it depends on.
           <Button onClick={() => void runner.restart()}>Restart kernel</Button>
         </div>
       );
@@ -90,8 +98,8 @@ function KernelNotice({ model }: LessonProps) {
       return (
         <div class="notice warning">
           <span>
-            The connection to the lab is lost. Your changes are safe in this browser, and will be saved when
-            the lab is back. If you stopped it, start it again with <code>npx paxoslab lab</code>.
+            The connection to the lab is lost. {describeSafety()} Saving continues when the lab is back. If
+            you stopped it, start it again with <code>npx paxoslab lab</code>.
           </span>
           {again}
         </div>
@@ -102,7 +110,7 @@ function KernelNotice({ model }: LessonProps) {
           {entry ? (
             <TokenForm entry={entry} done={() => void runner.reconnect()} />
           ) : (
-            <>Your JupyterHub session has expired. Reload this page to log in again. Your changes are safe.</>
+            <>Your JupyterHub session has expired. Reload this page to log in again. {describeSafety()}</>
           )}
         </div>
       );
@@ -122,24 +130,23 @@ function KernelNotice({ model }: LessonProps) {
 function SaveNotice({ model }: LessonProps) {
   const state = model.saver.state.value;
   const isAlreadyReported = model.runner.status.value === "lost" || model.runner.status.value === "refused";
-  if (state.kind === "failed" && !isAlreadyReported) {
-    return (
-      <div class="notice warning">
-        Your work could not be saved: {state.message} Your changes are safe in this browser, and saving is
-        retried every few seconds.
-      </div>
-    );
-  }
-  if (state.kind !== "conflict") return null;
-  const settle = (keep: "mine" | "theirs") => () => reportFailure(model, model.resolveConflict(keep));
+  if (state.kind !== "failed" || isAlreadyReported) return null;
   return (
     <div class="notice warning">
-      Another tab or device saved this lesson while you were editing it here, so there are two versions. Which
-      one do you want to continue with? The other will be backed up.
-      <Button onClick={settle("theirs")}>Use the other version</Button>
-      <Button onClick={settle("mine")}>Keep mine</Button>
+      Your work could not be saved: {state.message} Saving is retried every few seconds. {describeSafety()}
     </div>
   );
+}
+
+/** The text of the cells in which two versions differ, or of all cells if they differ only in their order or types. */
+function differingCells(mine: Cells, other: Cells): readonly [string, string] {
+  const without = (cells: Cells, others: Cells): Cells => {
+    const sources = new Map(others.map(({ id, source }) => [id, source]));
+    return cells.filter(({ id, source }) => sources.get(id) !== source);
+  };
+  const textOf = (cells: Cells): string => cells.map(({ source }) => source).join("\n\n");
+  const texts = [textOf(without(mine, other)), textOf(without(other, mine))] as const;
+  return texts[0] === texts[1] ? [textOf(mine), textOf(other)] : texts;
 }
 
 function TabsNotice({ model }: LessonProps) {
@@ -150,24 +157,4 @@ function TabsNotice({ model }: LessonProps) {
       close the other.
     </div>
   );
-}
-
-function UnsavedTextNotice({ model }: LessonProps) {
-  const unsavedText = model.unsavedText.value;
-  if (unsavedText === null) return null;
-  return (
-    <div class="notice warning">
-      This browser had unsaved changes from an earlier visit, but the saved copy has changed since then. They
-      were backed up to {unsavedText.backup}.
-      <Button onClick={() => reportFailure(model, model.restoreUnsavedText())}>
-        Restore the unsaved changes
-      </Button>
-      <Button onClick={() => (model.unsavedText.value = null)}>Continue without them</Button>
-    </div>
-  );
-}
-
-/** Reports a failed replacement. These operations back up first, so a failure means that nothing was replaced. */
-function reportFailure(model: LessonModel, work: Promise<void>): void {
-  work.catch(({ message }: Error) => (model.message.value = `Nothing was replaced: ${message}`));
 }

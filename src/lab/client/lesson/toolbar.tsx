@@ -7,7 +7,8 @@ import type { LessonModel } from "../model/lesson.ts";
 import { keepFocus, type LessonProps } from "./cell-actions.tsx";
 import type { RefObject } from "preact";
 import { Button } from "../ui/controls.tsx";
-import { latestCopy } from "../../shared/work-file.ts";
+import { latestCopy } from "../../shared/storage/paths.ts";
+import { NotebookFile } from "./notebook-file.tsx";
 import { earlierCopyUrl } from "../address.ts";
 import { useListeners } from "../ui/hooks.ts";
 import { interruptShortcut } from "../ui/key-names.ts";
@@ -48,12 +49,13 @@ export function Toolbar({ model, isListOpen }: Props) {
       <Button onClick={() => void runner.restart()}>
         Restart<span class="spare"> kernel</span>
       </Button>
-      {!model.isOwn && <Reset model={model} />}
-      {!model.isOwn && (
-        <Button class="quiet" onClick={() => location.assign(earlierCopyUrl(model.slug, latestCopy))}>
-          Backups
-        </Button>
-      )}
+      <Button class="quiet" onClick={() => model.clearOutputs()}>
+        Clear outputs
+      </Button>
+      {model.isOwn ? <NotebookFile model={model} /> : <Reset model={model} />}
+      <Button class="quiet" onClick={() => location.assign(earlierCopyUrl(model.slug, latestCopy))}>
+        Backups
+      </Button>
       <Button
         class="keys"
         onClick={() => (isListOpen.value = true)}

@@ -1,4 +1,5 @@
-import { labPath } from "../address.ts";
+import { workHeader } from "../../host/calls.ts";
+import { labPath, workId } from "../address.ts";
 import { Server, type RequestOptions } from "../server.ts";
 import type { KernelMessage } from "@jupyterlab/services";
 import type { Completions, Explanation, CompletionCandidate, TypeProblem } from "../../host/kernel.ts";
@@ -12,7 +13,8 @@ export const unauthorizedText =
 
 class LabServer extends Server {
   override async send(method: string, path: string, options?: RequestOptions): Promise<Response> {
-    return super.send(method, path, { ...options, key: pageKey() });
+    const headers = path.startsWith("/lab/api/") ? { [workHeader]: encodeURIComponent(workId) } : undefined;
+    return super.send(method, path, { ...options, key: pageKey(), headers });
   }
 }
 

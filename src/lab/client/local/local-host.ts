@@ -26,6 +26,9 @@ export const localHost: PageHost = {
     complete: calls.completePath,
     open: calls.openNotebook,
     create: calls.createNotebook,
+    rename: calls.renameNotebook,
+    duplicate: calls.duplicateNotebook,
+    text: calls.notebookText,
   },
 };
 

@@ -29,6 +29,15 @@ export function loadJson<T>(key: string, schema: GenericSchema<unknown, T>): T |
   }
 }
 
+/** The fields of a stored JSON object. It has none if it is damaged. */
+export function fieldsIn(json: string): Readonly<Record<string, unknown>> {
+  try {
+    return { ...(JSON.parse(json) as object) };
+  } catch {
+    return {};
+  }
+}
+
 /** Reads a string from `localStorage`. Returns null if it is missing or storage is unavailable. */
 export function loadString(key: string): string | null {
   try {

@@ -6,6 +6,8 @@ import { shortcutName } from "../ui/key-names.ts";
 export interface Snapshot {
   readonly cells: readonly CellModel[];
   readonly texts: ReadonlyMap<CellModel, string>;
+  /** The text with which the edit left each cell that it added or changed. Any other text has been typed since. */
+  readonly after: ReadonlyMap<CellModel, string>;
 }
 
 /** A notice that describes the latest edit. */
@@ -14,18 +16,25 @@ export interface EditNotice {
   readonly canUndo: boolean;
 }
 
+type CopiedCell = Pick<CellModel, "kind"> & { readonly text: string };
+
 /** The maximum number of edits that can be undone. */
 const maxUndoSteps = 100;
 
 /**
- * Structural edits to a lesson (adding, deleting, splitting and merging cells), with undo and redo. The lesson's own
- * cells cannot be deleted, because updates to the course are merged into them.
+ * Structural edits to a lesson (adding, deleting, moving, splitting and merging cells), with undo and redo. The lesson's
+ * own cells cannot be deleted or moved, because updates to the course are merged into them. An edit to a selected cell
+ * applies to all that are selected.
+ *
+ * Invariant: there is always a cell, and undoing an edit never removes text that was typed after it.
  */
 export class CellEdits {
   readonly notice = signal<EditNotice | null>(null);
+  /** The ends of the selection, if it spans several cells. The focus is on `head`. */
+  readonly selection = signal<{ readonly anchor: CellModel; readonly head: CellModel } | null>(null);
   readonly #cells: Signal<readonly CellModel[]>;
   readonly #changed: (past: readonly Snapshot[]) => void;
-  #copied: Pick<CellModel, "kind"> & { readonly text: string } = { kind: "code", text: "" };
+  #copied: readonly CopiedCell[] = [{ kind: "code", text: "" }];
   #past: readonly Snapshot[] = [];
   #future: readonly Snapshot[] = [];
 
@@ -35,41 +44,67 @@ export class CellEdits {
     this.#changed = changed;
   }
 
+  /** Extends the selection from the cell that has the focus. */
+  select(from: CellModel, head: CellModel): void {
+    const anchor = this.selection.peek()?.anchor ?? from;
+    this.selection.value = anchor === head ? null : { anchor, head };
+  }
+
+  /** The selected cells if this is one of them, and otherwise this cell alone. */
+  selectedWith(cell: CellModel): readonly CellModel[] {
+    const selection = this.selection.value;
+    if (selection === null) return [cell];
+    const cells = this.#cells.peek();
+    const ends = [cells.indexOf(selection.anchor), cells.indexOf(selection.head)];
+    const selected = cells.slice(Math.min(...ends), Math.max(...ends) + 1);
+    return selected.includes(cell) ? selected : [cell];
+  }
+
   insert(side: "above" | "below", cell: CellModel, kind: CellModel["kind"], text = ""): CellModel {
-    const added = newCell(kind);
-    added.source.value = text;
-    const index = this.#cells.peek().indexOf(cell) + (side === "below" ? 1 : 0);
-    this.#edit([], (cells) => cells.toSpliced(index, 0, added));
-    return added;
+    return this.#insert(side, cell, [cellWith({ kind, text })]);
   }
 
   /** Deletes a cell. Returns the cell to focus next, or null if the cell cannot be deleted. */
   remove(cell: CellModel): CellModel | null {
-    if (!this.#mayRemove(cell, "deleted")) return null;
-    const index = this.#cells.peek().indexOf(cell);
-    this.#edit([], (cells) => cells.toSpliced(index, 1));
-    this.notice.value = { message: "Cell deleted.", canUndo: true };
-    return this.#cells.peek()[index] ?? this.#cells.peek().at(-1) ?? null;
+    const group = this.selectedWith(cell);
+    if (!group.every((one) => this.#mayRemove(one, "deleted"))) return null;
+    const index = this.#cells.peek().indexOf(group[0]!);
+    this.#edit([], (cells) => cells.toSpliced(index, group.length));
+    this.notice.value = { message: `${subjectOf(group)} deleted.`, canUndo: true };
+    return this.#cells.peek()[index] ?? this.#cells.peek().at(-1)!;
+  }
+
+  /** Moves a cell past its neighbour. Returns the cell, or null if it cannot be moved. */
+  move(direction: "up" | "down", cell: CellModel): CellModel | null {
+    const [group, selection] = [this.selectedWith(cell), this.selection.peek()];
+    if (!group.every((one) => this.#mayRemove(one, "moved"))) return null;
+    const index = this.#cells.peek().indexOf(group[0]!);
+    const others = this.#cells.peek().toSpliced(index, group.length);
+    const isPassed = (one: CellModel, at: number): boolean =>
+      !one.isOutsideLab && at < index === (direction === "up");
+    const passed = direction === "up" ? others.findLastIndex(isPassed) : others.findIndex(isPassed);
+    if (passed === -1) return null;
+    this.#edit([], () => others.toSpliced(passed + (direction === "up" ? 0 : 1), 0, ...group));
+    this.selection.value = selection;
+    return cell;
   }
 
   copy(cell: CellModel): void {
-    this.#copied = { kind: cell.kind, text: cell.source.peek() };
-    this.notice.value = { message: "Cell copied. Press v to paste it.", canUndo: false };
+    const group = this.selectedWith(cell);
+    this.#copied = group.map(copyOf);
+    this.notice.value = { message: `${subjectOf(group)} copied. Press v to paste.`, canUndo: false };
   }
 
   /** Like `remove`, but also copies the cell for `paste`. */
   cut(cell: CellModel): CellModel | null {
-    const { kind, source } = cell;
+    const copied = this.selectedWith(cell).map(copyOf);
     const next = this.remove(cell);
-    if (next) this.#copied = { kind, text: source.peek() };
+    if (next) this.#copied = copied;
     return next;
   }
 
   paste(side: "above" | "below", cell: CellModel): CellModel {
-    const { kind, text } = this.#copied;
-    const added = this.insert(side, cell, kind, text);
-    if (added.kind !== "code") added.isEditing.value = false;
-    return added;
+    return this.#insert(side, cell, this.#copied.map(cellWith));
   }
 
   /** Moves the text from offset `at` into a new cell below, and returns that cell. */
@@ -85,17 +120,19 @@ export class CellEdits {
     return rest;
   }
 
-  /** Merges a cell with the one below. Returns the merged cell, or null if they cannot be merged. */
+  /** Merges the selected cells, or else a cell with the one below. Returns the merged cell, or null if they cannot be merged. */
   merge(cell: CellModel): CellModel | null {
-    const below = this.#cells.peek()[this.#cells.peek().indexOf(cell) + 1];
-    if (!below) return null;
-    // If one of the two belongs to the lesson, that one survives.
-    const [kept, removed] = isLearnerCell(below) ? [cell, below] : [below, cell];
-    if (!this.#mayRemove(removed, "merged")) return null;
-    const text = `${cell.source.peek()}\n${below.source.peek()}`;
+    const [selected, index] = [this.selectedWith(cell), this.#cells.peek().indexOf(cell)];
+    const group = selected.length > 1 ? selected : this.#cells.peek().slice(index, index + 2);
+    if (group.length < 2) return null;
+    // If one of them belongs to the lesson, that one survives.
+    const kept = group.find((one) => !isLearnerCell(one)) ?? group[0]!;
+    const removed = group.filter((one) => one !== kept);
+    if (!removed.every((one) => this.#mayRemove(one, "merged"))) return null;
+    const text = group.map(({ source }) => source.peek()).join("\n");
     this.#edit([kept], (cells) => {
       kept.source.value = text;
-      return cells.filter((each) => each !== removed);
+      return cells.filter((each) => !removed.includes(each));
     });
     this.notice.value = { message: "Cells merged.", canUndo: true };
     return kept;
@@ -134,18 +171,20 @@ export class CellEdits {
         `Nothing to undo. To undo typing, press ${shortcutName("Ctrl", "Z")} inside the cell.`,
       );
     this.#past = this.#past.slice(0, -1);
-    this.#future = [...this.#future, this.#restore(before)];
+    const { inverse, hasTyped } = this.#restore(before);
+    this.#future = [...this.#future, inverse];
     this.#changed(this.#past);
-    this.#notify("Undone. Press Shift+Z to redo.");
+    this.#notify(hasTyped ? typedTextStays : "Undone. Press Shift+Z to redo.");
   }
 
   redo(): void {
     const after = this.#future.at(-1);
     if (!after) return this.#notify("Nothing to redo.");
     this.#future = this.#future.slice(0, -1);
-    this.#past = [...this.#past, this.#restore(after)];
+    const { inverse, hasTyped } = this.#restore(after);
+    this.#past = [...this.#past, inverse];
     this.#changed(this.#past);
-    this.#notify("Redone.");
+    this.#notify(hasTyped ? typedTextStays : "Redone.");
   }
 
   /** Restores the undo stack of an earlier visit. */
@@ -170,29 +209,80 @@ export class CellEdits {
     return false;
   }
 
+  #insert(side: "above" | "below", cell: CellModel, added: readonly CellModel[]): CellModel {
+    const index = this.#cells.peek().indexOf(cell) + (side === "below" ? 1 : 0);
+    this.#edit([], (cells) => cells.toSpliced(index, 0, ...added));
+    return added.at(-1)!;
+  }
+
   /** @param changing the cells whose text the edit may change. */
   #edit(changing: readonly CellModel[], edit: (cells: readonly CellModel[]) => readonly CellModel[]): void {
-    const { cells, texts } = this.#snapshot(changing);
-    batch(() => (this.#cells.value = edit(cells)));
-    const changed = new Map([...texts].filter(([cell, text]) => cell.source.peek() !== text));
-    this.#past = [...this.#past, { cells, texts: changed }].slice(-maxUndoSteps);
+    this.#past = [...this.#past, this.#apply(changing, edit)].slice(-maxUndoSteps);
     this.#future = [];
     this.notice.value = null;
     this.#changed(this.#past);
   }
 
-  #snapshot(cells: Iterable<CellModel>): Snapshot {
-    const texts = new Map([...cells].map((cell) => [cell, cell.source.peek()]));
-    return { cells: this.#cells.peek(), texts };
+  /** Returns the snapshot that undoes the edit. */
+  #apply(
+    changing: Iterable<CellModel>,
+    edit: (cells: readonly CellModel[]) => readonly CellModel[],
+  ): Snapshot {
+    const [cells, before] = [this.#cells.peek(), textsOf(changing)];
+    batch(() => {
+      const edited = edit(cells);
+      this.#cells.value = edited.length > 0 ? edited : [newCell("code")];
+      this.selection.value = null;
+    });
+    const texts = new Map([...before].filter(([cell, text]) => cell.source.peek() !== text));
+    const old = new Set(cells);
+    return {
+      cells,
+      texts,
+      after: textsOf(this.#cells.peek().filter((cell) => texts.has(cell) || !old.has(cell))),
+    };
   }
 
-  /** Restores a snapshot, and returns one of the state that it replaced. */
-  #restore({ cells, texts }: Snapshot): Snapshot {
-    const now = this.#snapshot(texts.keys());
-    batch(() => {
-      for (const [cell, text] of texts) cell.source.value = text;
-      this.#cells.value = cells;
+  /** Restores a snapshot. Text that has been typed since stays in its cell, or else goes in a new one below. */
+  #restore({ cells, texts, after }: Snapshot): { readonly inverse: Snapshot; readonly hasTyped: boolean } {
+    const [now, restored] = [this.#cells.peek(), [...cells]];
+    const [wanted, ids] = [new Set(cells), new Set(cells.map(({ id }) => id))];
+    const typed = now.filter((cell) => {
+      const text = cell.source.peek();
+      const isOverwritten = !wanted.has(cell) || (texts.get(cell) ?? text) !== text;
+      return isOverwritten && text !== after.get(cell) && text.trim() !== "";
     });
-    return now;
+    const inverse = this.#apply(texts.keys(), () => {
+      let position = 0;
+      for (const cell of now) {
+        if (ids.has(cell.id)) position = restored.findIndex(({ id }) => id === cell.id) + 1;
+        if (!typed.includes(cell)) continue;
+        restored.splice(
+          position++,
+          0,
+          isLearnerCell(cell) && !ids.has(cell.id) ? cell : cellWith(copyOf(cell)),
+        );
+      }
+      for (const [cell, text] of texts) cell.source.value = text;
+      return restored;
+    });
+    return { inverse, hasTyped: typed.length > 0 };
   }
 }
+
+const typedTextStays = "The text that you typed since then stays. Press d twice to delete its cell.";
+
+const textsOf = (cells: Iterable<CellModel>): ReadonlyMap<CellModel, string> =>
+  new Map([...cells].map((cell) => [cell, cell.source.peek()]));
+
+const copyOf = ({ kind, source }: CellModel): CopiedCell => ({ kind, text: source.peek() });
+
+/** Only an empty text cell opens for editing. */
+function cellWith({ kind, text }: CopiedCell): CellModel {
+  const cell = newCell(kind);
+  cell.source.value = text;
+  if (cell.kind !== "code") cell.isEditing.value = text === "";
+  return cell;
+}
+
+const subjectOf = ({ length }: readonly CellModel[]): string => (length === 1 ? "Cell" : `${length} cells`);

@@ -68,9 +68,10 @@ export class ExerciseModel {
     this.language = this.#trackTypeErrors(host.solutionLanguage(exercise.slug));
     this.progress = signal(exercise.progress);
     this.solution = new SolutionText(host, exercise);
+    this.#try(this.solution.saver.recover());
     if (exercise.stages) this.answer.value = loadReport(exercise);
     // Once the text is saved, clear a failure that was caused by not being able to save it.
-    this.solution.state.subscribe(({ kind }) => {
+    this.solution.saver.state.subscribe(({ kind }) => {
       if (kind === "saved" && this.check.peek().kind === "failed") this.check.value = { kind: "none" };
     });
   }
@@ -173,14 +174,9 @@ export class ExerciseModel {
     this.#try(load());
   }
 
-  /** Resolves a conflict with an external edit. */
-  resolveConflict(keep: "mine" | "theirs"): void {
-    this.#try(keep === "mine" ? this.solution.keepMine() : this.solution.takeTheirs());
-  }
-
   close(): void {
     this.#latest.abort();
-    void this.solution.save();
+    this.solution.saver.stop();
   }
 
   /** Wraps the language service so that the editor's requests for type errors also update `typeError`. */
@@ -210,7 +206,7 @@ export class ExerciseModel {
   }
 }
 
-function whyUnsaved({ state }: SolutionText): string {
+function whyUnsaved({ saver: { state } }: SolutionText): string {
   const { kind, ...rest } = state.peek();
   if (kind === "conflict") return "There are two versions of your solution. Choose one first.";
   return `Your solution could not be saved: ${"message" in rest ? rest.message : "try again."}`;

@@ -1,15 +1,11 @@
-import { array, exactOptional, nullable, object, picklist, string, record } from "valibot";
+import { array, exactOptional, object, picklist, safeParse, string, record } from "valibot";
+import type { LessonCell } from "../../host/lessons.ts";
 import { removeStored, storeJson, loadJson, storeUndo, loadUndo } from "./browser-store.ts";
 import { emptyCell, type CellModel, isLearnerCell } from "./cell.ts";
 import type { Snapshot } from "./cell-edits.ts";
 
-/**
- * A write-ahead copy of the learner's text, kept in `localStorage` from a keystroke until the host acknowledges the
- * save, so that edits survive a crash of the server or a closed tab.
- */
-export interface Journal {
-  /** The revision that the text is based on. */
-  readonly revision: string | null;
+/** The draft of a notebook (see drafts.ts). */
+interface Journal {
   readonly cells: readonly CellText[];
   /** The ids of the cells with unsaved text. Absent in journals from the first release. */
   readonly unsaved?: readonly string[];
@@ -23,31 +19,19 @@ export interface CellText {
 }
 
 const schema = object({
-  revision: nullable(string()),
   cells: array(object({ id: string(), kind: picklist(["markdown", "code", "raw"]), source: string() })),
   unsaved: exactOptional(array(string())),
 });
 
-const keyOf = (slug: string): string => `paxoslab:text:${slug}`;
-
 /** @param saved the cells as the host last stored them. */
-export function writeJournal(
-  slug: string,
-  revision: string | null,
-  cells: readonly CellModel[],
-  saved: readonly CellText[],
-): void {
+export function journalOf(cells: readonly CellModel[], saved: readonly CellText[]): Journal {
   const before = new Map(saved.map(({ id, source }) => [id, source]));
   const texts = textOf(cells);
   const unsaved = texts.filter(({ id, source }) => before.get(id) !== source).map(({ id }) => id);
-  storeJson(keyOf(slug), { revision, cells: texts, unsaved } satisfies Journal);
+  return { cells: texts, unsaved };
 }
 
-export const readJournal = (slug: string): Journal | null => loadJson(keyOf(slug), schema);
-
-export const dropJournal = (slug: string): void => removeStored(keyOf(slug));
-
-export function textOf(cells: readonly CellModel[]): readonly CellText[] {
+function textOf(cells: readonly CellModel[]): readonly CellText[] {
   return cells.map(({ id, kind, source }) => ({ id, kind, source: source.peek() }));
 }
 
@@ -62,27 +46,33 @@ export function differs(stored: readonly CellText[], cells: readonly CellText[])
 
 /**
  * Applies a journal's unsaved text to the cells. If the rest of the lesson has changed in the meantime, for example
- * through an update, those changes are preserved.
+ * through an update, those changes are preserved. Returns null if the draft is damaged.
  */
-export function applyJournal(current: readonly CellModel[], journal: Journal): readonly CellModel[] {
+export function withJournal(current: readonly LessonCell[], draft: unknown): readonly LessonCell[] | null {
+  const { success, output: journal } = safeParse(schema, draft);
+  if (!success) return null;
   const unsaved = new Set(journal.unsaved ?? journal.cells.map(({ id }) => id));
   const existing = new Map(current.map((cell) => [cell.id, cell]));
-  const take = ({ id, kind, source }: CellText): CellModel => {
-    const cell = existing.get(id) ?? emptyCell(id, kind);
-    if (unsaved.has(id)) cell.source.value = source;
-    return cell;
+  const take = (text: CellText): LessonCell => {
+    const cell = existing.get(text.id);
+    if (cell?.kind === text.kind) return { ...cell, source: text.source };
+    const { kind } = text;
+    const added = { ...text, lessonText: null };
+    return kind === "code"
+      ? { ...added, kind, executionCount: null, outputs: [], run: null }
+      : { ...added, kind };
   };
   const isSameLesson = journal.cells.every(
-    ({ id, source }) => unsaved.has(id) || existing.get(id)?.source.peek() === source,
+    ({ id, source }) => unsaved.has(id) || existing.get(id)?.source === source,
   );
-  if (isSameLesson) return journal.cells.map(take);
+  if (isSameLesson || current.length === 0) return journal.cells.map(take);
   const cells = [...current];
   for (const [position, text] of journal.cells.entries()) {
     if (!unsaved.has(text.id)) continue;
-    const cell = take(text);
+    const indexOf = (wanted: CellText | undefined): number => cells.findIndex(({ id }) => id === wanted?.id);
     // A cell that the learner added goes after the same cell as before.
-    const before = cells.findIndex(({ id }) => id === journal.cells[position - 1]?.id);
-    if (!existing.has(text.id)) cells.splice(before + 1, 0, cell);
+    if (existing.has(text.id)) cells[indexOf(text)] = take(text);
+    else cells.splice(indexOf(journal.cells[position - 1]) + 1, 0, take(text));
   }
   return cells;
 }
@@ -98,6 +88,8 @@ interface StoredEdits {
 interface StoredSnapshot {
   readonly cells: readonly number[];
   readonly texts: readonly (readonly [cell: number, text: string])[];
+  /** Absent in stacks from releases up to 0.6.0. */
+  readonly after?: StoredSnapshot["texts"];
 }
 
 /** The maximum number of edits that are stored for the next visit. */
@@ -117,12 +109,15 @@ export function storeEdits(slug: string, now: readonly CellModel[], past: readon
   const indexes = new Map(models.map((cell, position) => [cell, position]));
   const indexesOf = (cells: readonly CellModel[]): readonly number[] =>
     cells.map((cell) => indexes.get(cell)!);
+  const listed = (texts: Snapshot["texts"]): StoredSnapshot["texts"] =>
+    [...texts].filter(([cell]) => indexes.has(cell)).map(([cell, text]) => [indexes.get(cell)!, text]);
   const stored: StoredEdits = {
     cells: textOf(models),
     now: indexesOf(now),
-    past: latest.map(({ cells, texts }) => ({
+    past: latest.map(({ cells, texts, after }) => ({
       cells: indexesOf(cells),
-      texts: [...texts].map(([cell, text]) => [indexes.get(cell)!, text]),
+      texts: listed(texts),
+      after: listed(after),
     })),
   };
   storeUndo(undoId(slug), stored);
@@ -142,9 +137,12 @@ export function loadEdits(slug: string, now: readonly CellModel[]): readonly Sna
   const models = stored.cells.map(
     ({ id, kind, source }, position) => here.get(position) ?? emptyCell(id, kind, source),
   );
-  return stored.past.map(({ cells, texts }) => ({
+  const mapped = (texts: StoredSnapshot["texts"]) =>
+    new Map(texts.map(([position, text]) => [models[position]!, text]));
+  return stored.past.map(({ cells, texts, after = [] }) => ({
     cells: cells.map((position) => models[position]!),
-    texts: new Map(texts.map(([position, text]) => [models[position]!, text])),
+    texts: mapped(texts),
+    after: mapped(after),
   }));
 }
 

@@ -4,35 +4,28 @@ import type { Language } from "../../host/kernel.ts";
 import type { Change, Erratum, Answer, Lesson } from "../../host/lessons.ts";
 import { CellEdits } from "./cell-edits.ts";
 import { cellLanguage, Staleness, staleReason } from "./staleness.ts";
-import { cellData, cellModel, type CellModel, type CodeCellModel, type ProseCellModel } from "./cell.ts";
 import {
-  storeChoices,
-  recoverChoices,
-  differs,
-  dropJournal,
-  readJournal,
-  textOf,
-  applyJournal,
-  type Journal,
-  storeEdits,
-  loadEdits,
-} from "./journal.ts";
+  cellModel,
+  isPending,
+  newCell,
+  type CellModel,
+  type CodeCellModel,
+  type ProseCellModel,
+} from "./cell.ts";
+import { drafts as browserDrafts, type Drafts } from "./drafts.ts";
+import { storeChoices, recoverChoices, storeEdits, loadEdits } from "./journal.ts";
+import { lessonDocument, versionOf, type Cells } from "./lesson-document.ts";
 import type { GameState } from "../player/position.ts";
 import { rememberAnswers } from "./games.ts";
+import { ownPrefix } from "../../shared/storage/paths.ts";
 import { showsPass } from "../../shared/tasks.ts";
+import { noOutputs } from "../outputs/reduce.ts";
 import { KnobRuns } from "./knob-runs.ts";
-import { recoverResults, adoptCopy, mergeResults } from "./results.ts";
+import { recoverResults } from "./results.ts";
 import { Runner } from "./runner.ts";
 import { Saver } from "./saver.ts";
 import { Tabs } from "./tabs.ts";
 import { closeChanges, pendingChanges } from "./update-changes.ts";
-import { until } from "./until.ts";
-
-/** Unsaved text from an earlier visit, and the path of its backup. */
-interface UnsavedText {
-  readonly journal: Journal;
-  readonly backup: string;
-}
 
 /** The state of an open lesson: its cells, and the objects that run and save them. */
 export class LessonModel {
@@ -46,13 +39,13 @@ export class LessonModel {
     storeEdits(this.slug, this.cells.peek(), past);
     this.#textChanged();
   });
-  /** Text from an earlier visit that was never saved and is based on a stale revision. */
-  readonly unsavedText = signal<UnsavedText | null>(null);
   /** A dismissible status or error message. */
   readonly message = signal<string | null>(null);
   readonly runner: Runner;
-  readonly saver: Saver;
+  readonly saver: Saver<Cells>;
   readonly tabs: Tabs;
+  /** Resolves once the drafts of earlier visits have been taken over. */
+  readonly recovered: Promise<void>;
   readonly knobRuns = new KnobRuns(() => this.codeCells);
 
   /** The corrections that this update has brought, until the learner closes them. */
@@ -61,29 +54,32 @@ export class LessonModel {
   readonly changes = signal<readonly Change[] | null>(null);
   readonly #host: PageHost;
   readonly #closed = new AbortController();
-  /** Counts the calls of `#followOtherTab`, so that only the latest takes effect. */
-  #followCalls = 0;
   readonly #staleness = new Staleness(() => this.codeCells);
 
-  constructor(host: PageHost, lesson: Lesson) {
+  constructor(host: PageHost, lesson: Lesson, drafts = browserDrafts) {
     this.#host = host;
     this.slug = lesson.slug;
     this.title = lesson.title;
     this.isOwn = lesson.file !== undefined;
     this.hasHinglish = lesson.cells.some((cell) => cell.kind === "markdown" && cell.hinglish !== undefined);
     const cells = () => this.cells.peek();
-    this.cells.value = lesson.cells.map(cellModel);
-    this.tabs = new Tabs(lesson.slug, () => void this.#followOtherTab());
-    this.saver = new Saver(host, lesson, {
+    this.cells.value = lesson.cells.length > 0 ? lesson.cells.map(cellModel) : [newCell("code")];
+    this.tabs = new Tabs(
+      lesson.slug,
+      () => void this.#report("The changes from another tab could not be loaded", this.saver.refresh()),
+    );
+    const document = lessonDocument(host, lesson.slug, {
       cells,
-      saved: () => this.tabs.saved(),
-      kept: (backup) => {
+      show: (shown) => this.#show(shown),
+      edit: (change) => this.edits.replace("Switched to the other version.", change),
+      saved: (backup) => {
+        this.tabs.saved();
         // After an update, its notice links to the backup.
-        if (!this.changes.peek()) this.message.value = `Your old copy was backed up to ${backup}.`;
+        if (backup !== null && !this.changes.peek())
+          this.message.value = `Your old copy was backed up to ${backup}.`;
       },
-      savedElsewhere: (current) => mergeResults(cells(), current),
-      editedElsewhere: (merged) => this.#show(merged),
     });
+    this.saver = new Saver(document, versionOf(lesson), drafts);
     this.runner = new Runner((listener) => host.kernel(lesson.slug, listener), {
       cells,
       changed: () => {
@@ -98,7 +94,10 @@ export class LessonModel {
       fingerprint: (cell) => this.#staleness.fingerprint(cell),
     });
     // Recover edits and results that were unsaved when the page closed or the server stopped.
-    this.#recoverText(lesson);
+    this.recovered = this.#report(
+      "Your unsaved changes are still in this browser, but could not be loaded",
+      this.#recoverText(lesson, drafts),
+    );
     recoverChoices(this.slug, cells());
     if (recoverResults(this.slug, cells(), lesson.cells)) this.saver.changed();
     this.edits.remember(loadEdits(this.slug, cells()));
@@ -110,10 +109,7 @@ export class LessonModel {
     this.runner.kernel.open().catch((error: Error) => {
       this.message.value = `The kernel could not be started: ${error.message}`;
     });
-    const { signal } = this.#closed;
-    const leave = () => this.saver.leave();
-    addEventListener("pagehide", leave, { signal });
-    document.addEventListener("visibilitychange", () => document.hidden && leave(), { signal });
+    this.saver.watchPage(this.#closed.signal);
   }
 
   get codeCells(): readonly CodeCellModel[] {
@@ -215,12 +211,12 @@ export class LessonModel {
   async reset(): Promise<void> {
     await this.saver.save();
     // The host backs up only what it has stored, so back up unsaved cells separately.
-    const unsaved = this.saver.isDirty ? await this.#backUpCells() : null;
+    const unsaved = this.saver.isDirty ? await this.saver.keepOwn() : null;
     const { lesson, backup } = await this.#host.resetLesson(this.slug);
     // Restart first, so that running executions end before their cells are replaced.
     const restarted = this.runner.restart();
     this.edits.replace("The lesson has been reset.", () => lesson.cells.map(cellModel));
-    this.saver.adopt(lesson);
+    this.saver.adopt(versionOf(lesson));
     this.closeChanges();
     storeChoices(this.slug, this.cells.peek());
     const kept = unsaved ?? backup;
@@ -228,33 +224,14 @@ export class LessonModel {
     await restarted;
   }
 
-  /** Resolves a conflict with another tab's save. The discarded version is backed up. */
-  async resolveConflict(keep: "mine" | "theirs"): Promise<void> {
-    const state = this.saver.state.peek();
-    if (state.kind !== "conflict") return;
-    const { current } = state;
-    const isMine = keep === "mine";
-    const backup = await (isMine ? this.#host.keepCells(this.slug, current.cells) : this.#backUpCells());
-    // A double click has already resolved the conflict.
-    if (this.saver.state.peek() !== state) return;
-    this.message.value = `${isMine ? "The other version" : "Your version"} was backed up to ${backup}.`;
-    if (isMine) return this.saver.keepMine();
-    const notice = `Switched to the other version. Yours was backed up to ${backup}.`;
-    this.edits.replace(notice, () => adoptCopy(this.cells.peek(), current));
-    this.saver.adopt(current);
-  }
-
-  /** Applies the unsaved text found in the browser, after backing up the current cells. */
-  async restoreUnsavedText(): Promise<void> {
-    const unsavedText = this.unsavedText.peek();
-    if (!unsavedText) return;
-    const backup = await this.#backUpCells();
-    if (this.unsavedText.peek() !== unsavedText) return;
-    this.unsavedText.value = null;
-    this.edits.replace("Restored your unsaved changes.", () =>
-      applyJournal(this.cells.peek(), unsavedText.journal),
-    );
-    this.message.value = `The previous version was backed up to ${backup}.`;
+  /** Removes the outputs of the cells that have finished. A game or a level stays, because its output is what is played. */
+  clearOutputs(): void {
+    for (const cell of this.codeCells) {
+      if (isPending(cell) || cell.isGame || cell.level !== null) continue;
+      cell.outputs.value = noOutputs;
+      cell.overrides.value = null;
+    }
+    this.saver.changed();
   }
 
   close(): void {
@@ -271,64 +248,26 @@ export class LessonModel {
     this.saver.textChanged();
   }
 
-  #recoverText(lesson: Lesson): void {
-    const journal = readJournal(this.slug);
-    if (!journal) return;
-    if (!differs(journal.cells, textOf(this.cells.peek()))) dropJournal(this.slug);
-    else if (journal.revision === lesson.revision) {
-      // The previous page sent this text as it unloaded, and that request may still arrive.
-      this.saver.mayHaveSent(journal.cells);
-      this.cells.value = applyJournal(this.cells.peek(), journal);
-      this.saver.textChanged();
-    } else void this.#backUpUnsavedText(journal, lesson);
+  /** Also takes over the drafts of a notebook that is gone, if this one has the same cells and so is its renamed file. */
+  async #recoverText({ cells }: Lesson, drafts: Drafts): Promise<void> {
+    const recovered = this.saver.recover();
+    const related = drafts.own().filter(({ slug, json }) => {
+      const isOther = this.isOwn && slug.startsWith(ownPrefix) && slug !== this.slug;
+      return isOther && cells.some(({ id }) => json.includes(`"${id}"`));
+    });
+    const existing = related.length === 0 ? [] : await this.#host.notebooks.recent();
+    const renamed = new Set(
+      related.map(({ slug }) => slug).filter((slug) => !existing.some((one) => one.slug === slug)),
+    );
+    await Promise.all([recovered, ...[...renamed].map(async (slug) => this.saver.recover(slug))]);
   }
 
-  /** Backs up a stale journal immediately, because the next keystroke overwrites it. */
-  async #backUpUnsavedText(journal: Journal, lesson: Lesson): Promise<void> {
-    const cells = applyJournal(lesson.cells.map(cellModel), journal).map(cellData);
-    try {
-      const backup = await this.#host.keepCells(this.slug, cells);
-      this.unsavedText.value = { journal, backup };
-      if (!this.saver.isDirty) dropJournal(this.slug);
-    } catch (error) {
-      this.message.value =
-        "This browser has unsaved changes from an earlier visit, which could not be backed up: " +
-        `${(error as Error).message} Reload the page before editing.`;
-    }
+  async #report(failure: string, work: Promise<void>): Promise<void> {
+    await work.catch(({ message }: Error) => (this.message.value = `${failure}: ${message}`));
   }
 
-  /** Backs up the current cells and returns the backup's path. */
-  async #backUpCells(): Promise<string> {
-    for (;;) {
-      const cells = this.cells.peek().map(cellData);
-      const backup = await this.#host.keepCells(this.slug, cells);
-      // Repeat if the learner typed more in the meantime.
-      if (!differs(cells, textOf(this.cells.peek()))) return backup;
-    }
-  }
-
-  /** Loads what another tab has saved, once this tab has no unsaved changes. A later call supersedes this one. */
-  async #followOtherTab(): Promise<void> {
-    const call = ++this.#followCalls;
-    const isSuperseded = () => call !== this.#followCalls || this.#closed.signal.aborted;
-    await until(this.saver.state, ({ kind }) => kind === "saved");
-    if (isSuperseded()) return;
-    const { revision } = this.saver;
-    try {
-      const lesson = await this.#host.lesson(this.slug);
-      if (isSuperseded() || lesson.revision === this.saver.revision) return;
-      // This tab has changed in the meantime, so the response may be out of date.
-      if (this.saver.isDirty || this.saver.revision !== revision) return await this.#followOtherTab();
-      this.#show(lesson);
-      this.saver.adopt(lesson);
-    } catch (error) {
-      this.message.value = `The changes from another tab could not be loaded: ${(error as Error).message}`;
-    }
-  }
-
-  #show(lesson: Lesson): void {
+  #show(cells: readonly CellModel[]): void {
     const current = this.cells.peek();
-    const cells = adoptCopy(current, lesson);
     if (cells.length !== current.length || cells.some((cell, index) => cell !== current[index])) {
       this.cells.value = cells;
       this.edits.forget();

@@ -1,6 +1,8 @@
 import type { LessonCell, ProseCell, Lesson } from "../../host/lessons.ts";
 import { array, custom, nullable, object, string } from "valibot";
+import { workId } from "../address.ts";
 import { removeStored, loadJson, storeString } from "./browser-store.ts";
+import { keySeparator } from "./drafts.ts";
 import { cellData, showResult, type CellModel, cellModel, isPending, lessonTextOf } from "./cell.ts";
 
 /**
@@ -13,6 +15,8 @@ interface StoredResult {
   readonly runBefore: string | null;
 }
 
+type Copy = Pick<Lesson, "cells">;
+
 const isCell = (value: unknown): boolean =>
   typeof value === "object" && value !== null && "id" in value && "kind" in value;
 const schema = array(object({ cell: custom<LessonCell>(isCell), runBefore: nullable(string()) }));
@@ -20,7 +24,7 @@ const schema = array(object({ cell: custom<LessonCell>(isCell), runBefore: nulla
 /** The maximum total size. Results that do not fit, such as large figures, are only saved by the host. */
 const maxStoredCharacters = 2_000_000;
 
-const keyOf = (slug: string): string => `paxoslab:results:${slug}`;
+const keyOf = (slug: string): string => `paxoslab:results:${slug}${keySeparator}${workId}`;
 
 function unsavedResults(cells: readonly CellModel[], saved: readonly LessonCell[]): readonly StoredResult[] {
   const before = new Map(saved.map((cell) => [cell.id, cell]));
@@ -64,13 +68,13 @@ export function recoverResults(
 
 /** Adds to another copy of the lesson the results that these cells have gained since they were `saved`. */
 export function withUnsavedResults(
-  copy: Lesson,
+  copy: Copy,
   cells: readonly CellModel[],
   saved: readonly LessonCell[],
-): Lesson {
+): Copy {
   const merged = copy.cells.map(cellModel);
   applyResults(unsavedResults(cells, saved), merged, copy.cells);
-  return { ...copy, cells: merged.map((cell, index) => ({ ...copy.cells[index], ...cellData(cell) })) };
+  return { cells: merged.map((cell, index) => ({ ...copy.cells[index], ...cellData(cell) })) };
 }
 
 function applyResults(
@@ -136,7 +140,7 @@ function hasUnsavedResult(cell: LessonCell, saved: LessonCell | undefined): bool
  *
  * @returns the models of all cells, in that copy's order.
  */
-export function adoptCopy(models: readonly CellModel[], copy: Lesson): readonly CellModel[] {
+export function adoptCopy(models: readonly CellModel[], copy: Copy): readonly CellModel[] {
   const mine = new Map(models.map((cell) => [cell.id, cell]));
   return copy.cells.map((theirs) => {
     const cell = mine.get(theirs.id);
@@ -158,7 +162,7 @@ export function adoptCopy(models: readonly CellModel[], copy: Lesson): readonly 
 }
 
 /** Merges newer outputs and answers from another copy, leaving the cells' text unchanged. */
-export function mergeResults(models: readonly CellModel[], copy: Lesson): void {
+export function mergeResults(models: readonly CellModel[], copy: Copy): void {
   const theirs = new Map(copy.cells.map((cell) => [cell.id, cell]));
   for (const cell of models) {
     const other = theirs.get(cell.id);

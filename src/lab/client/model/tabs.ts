@@ -1,4 +1,5 @@
 import { signal } from "@preact/signals";
+import { ownPrefix, stemOf } from "../../shared/storage/paths.ts";
 
 type TabMessage =
   | { readonly kind: "hello" | "here" | "saved" | "bye"; readonly tab: string }
@@ -13,9 +14,8 @@ export const workVersion = signal(0);
 export function announceImport(paths: Iterable<string>): void {
   workVersion.value += 1;
   for (const path of paths) {
-    const slug = /^lessons\/(.+)\.ipynb$/.exec(path)?.[1];
-    if (slug === undefined) continue;
-    const channel = channelOf(slug);
+    if (!/^(?:lessons|own)\//.test(path)) continue;
+    const channel = channelOf((path.startsWith("own/") ? ownPrefix : "") + stemOf(path));
     channel.postMessage({ kind: "brought" } satisfies TabMessage);
     channel.close();
   }

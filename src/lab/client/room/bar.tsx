@@ -69,10 +69,12 @@ export function RoomBar({ member, work, host }: Props) {
 function SaveWorkPrompt({ host }: Pick<Props, "host">) {
   const [status, setStatus] = useState("The workshop is over. Take your work home:");
   const save = async () =>
-    saveToFile(host.work).then(
-      (problems) =>
+    saveToFile(host).then(
+      ({ sentence, problems }) =>
         setStatus(
-          ["Saved. You can open the file in the lab or on any site of this course.", ...problems].join(" "),
+          [sentence, ...problems, "You can open the file in the lab or on any site of this course."].join(
+            " ",
+          ),
         ),
       ({ message }: Error) => setStatus(message),
     );

@@ -2,14 +2,17 @@ import { effect, untracked } from "@preact/signals";
 import { render } from "preact";
 import { levels } from "../../../course/levels/index.ts";
 import { openingLevel } from "../../../course/repair/index.ts";
+import { SerialQueue } from "../../../platform/files/browser.ts";
 import type { PageHost } from "../../host/host.ts";
 import type { ExerciseSummary, LessonCell } from "../../host/lessons.ts";
-import { locationUrl, exerciseUrl, homeUrl, isPresenting } from "../address.ts";
+import { locationUrl, exerciseUrl, homeUrl, isPresenting, lessonSlugIn } from "../address.ts";
 import { Lobby, WardPage } from "../evening/in-room.tsx";
-import { heldQuestion } from "../question/settling.ts";
+import { heldQuestion, roomVote } from "../question/settling.ts";
+import { store } from "../site/lessons.ts";
 import { startSite } from "../site/start-site.ts";
 import { siteHost } from "../site/site-host.ts";
 import type { Gate } from "../start.tsx";
+import { showInCorner } from "../ui/corner-notice.ts";
 import { Header } from "../ui/header.tsx";
 import { navigate, Link } from "../ui/controls.tsx";
 import { useHost, useLoaded, BarePage } from "../ui/loading.tsx";
@@ -31,7 +34,7 @@ if (isPresenting() && sessionStorage.getItem(presenterMark) !== null) startSite(
 else enterRoom(new Member());
 
 function enterRoom(member: Member): void {
-  const work = new SharedWork(member, siteHost.work);
+  const work = new SharedWork(member, store);
   const host = inRoom(siteHost, member, work);
   startSite(host, gateOf(member));
   const gameRoot = document.body.appendChild(document.createElement("div"));
@@ -45,11 +48,14 @@ function enterRoom(member: Member): void {
     document.body.appendChild(document.createElement("div")),
   );
   effect(() => {
-    // Pull changes made on other devices. If that fails, keep the local copy and retry on the next update.
-    if (member.view.value !== null) work.pull().catch(() => undefined);
+    if (member.view.value !== null) work.start();
   });
+  addEventListener("online", () => work.wake());
+  addEventListener("focus", () => work.wake());
+  document.addEventListener("visibilitychange", () => document.hidden || work.wake());
   reportLocations(member);
   holdQuestions(member);
+  recordVotes(work);
   if (member.code !== null && member.hasJoined.value) rejoinClass(member);
   setTimeout(prefetch, prefetchDelayMs);
   void member.follow();
@@ -72,6 +78,32 @@ function holdQuestions(member: Member): void {
       asked && !asked.isRightShown
         ? { cell: asked.question, choose: asked.isOpen ? (choice) => vote(member, asked, choice) : null }
         : null;
+  });
+}
+
+/** A vote is also the learner's answer in the lesson. The lesson's page records it if it is open, and otherwise this does. */
+function recordVotes(work: SharedWork): void {
+  const record = async ({ lesson, cell: id, choice }: NonNullable<typeof roomVote.value>): Promise<void> => {
+    const { revision, cells } = await siteHost.lesson(lesson);
+    const isOpen = (cell: LessonCell): boolean =>
+      cell.id === id && cell.kind !== "code" && !cell.answer?.isSettled;
+    if (!cells.some(isOpen)) return;
+    const answered = cells.map((cell) =>
+      isOpen(cell) ? { ...cell, answer: { choice, isSettled: false } } : cell,
+    );
+    const { kind } = await siteHost.saveLesson(lesson, { revision, cells: answered });
+    return kind === "saved" ? work.changed() : record({ lesson, cell: id, choice });
+  };
+  const queue = new SerialQueue();
+  roomVote.subscribe((cast) => {
+    if (!cast?.lesson || lessonSlugIn(location.pathname) === cast.lesson) return;
+    queue
+      .run(async () => record(cast))
+      .catch(({ message }: Error) => {
+        showInCorner("lab:vote", `Your vote counts, but it could not be saved in your lesson: ${message}`, {
+          Close: (close) => close(),
+        });
+      });
   });
 }
 
@@ -174,6 +206,21 @@ function inRoom(host: PageHost, member: Member, work: SharedWork): PageHost {
       return thenSync(host.saveLesson(slug, save));
     },
     keepCells: async (slug, cells) => thenSync(host.keepCells(slug, cells)),
+    offerCells: async (slug, cells) => thenSync(host.offerCells(slug, cells)),
+    settleLesson: async (slug, id) => thenSync(host.settleLesson(slug, id)),
+    offerAttempt: async (slug, text) => thenSync(host.offerAttempt(slug, text)),
+    settleSolution: async (slug, id) => thenSync(host.settleSolution(slug, id)),
+    notebooks: {
+      ...host.notebooks,
+      create: async (name) => thenSync(host.notebooks.create(name)),
+      rename: async (slug, name) => thenSync(host.notebooks.rename(slug, name)),
+      duplicate: async (slug, name, cells) => thenSync(host.notebooks.duplicate(slug, name, cells)),
+    },
+    work: {
+      ...host.work,
+      save: async () => work.export(host.work),
+      open: async (text) => thenSync(host.work.open(text)),
+    },
     resetLesson: async (slug) => thenSync(host.resetLesson(slug)),
     noteRecall: async (note) => thenSync(host.noteRecall(note)),
     async saveLevels(results) {

@@ -1,9 +1,8 @@
-import murmurhash from "murmurhash";
 import { signal } from "@preact/signals";
-import { number, object, record, string } from "valibot";
-import { storeJson, loadJson } from "../model/browser-store.ts";
-import { readWorkFile, workFile, type Work } from "../../shared/work-file.ts";
-import type { WorkFiles } from "../../host/host.ts";
+import { SerialQueue } from "../../../platform/files/browser.ts";
+import type { SavedWork, WorkFiles } from "../../host/host.ts";
+import type { WorkStore } from "../../shared/storage/store.ts";
+import { pull, push, type Remote } from "../../shared/storage/sync.ts";
 import { announceImport } from "../model/tabs.ts";
 import { RefusedError } from "../server.ts";
 import { GatewayError, requestIdempotent } from "./connection.ts";
@@ -15,111 +14,108 @@ const debounceMs = 5_000;
 const timeoutMs = 600_000;
 /** HTTP 413 Content Too Large. A proxy may have a lower limit than the room. */
 const tooLarge = 413;
+const conflict = 409;
+/** How long an export waits for the room, which may have been stopped. */
+const exportWaitMs = 10_000;
 
-/** The localStorage key for the hash of each file as of the last sync. */
-const lastSyncKey = "paxoslab:room:agreed";
-
-/** Syncs the participant's work with the room, so that they can continue on another device. */
+/** Decides when to sync the participant's work with the room, so that they can continue on another device. */
 export class SharedWork {
   /** Whether changes from another device were pulled in. */
   readonly hasArrived = signal(false);
   /** Whether the work exceeds the room's quota, and so is stored only in this browser. */
   readonly isTooLarge = signal(false);
-  readonly #member: Member;
-  readonly #work: WorkFiles;
-  /** The server's copy. Invariant: nothing is uploaded while it is null, so unseen changes are never overwritten. */
-  #remote: Work | null = null;
-  #isPulling = false;
+  readonly #member: Pick<Member, "key">;
+  readonly #store: WorkStore;
+  readonly #queue = new SerialQueue();
+  #hasPulled = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(member: Member, work: WorkFiles) {
+  constructor(member: Pick<Member, "key">, store: WorkStore) {
     this.#member = member;
-    this.#work = work;
+    this.#store = store;
   }
 
-  /** Pulls changes made on other devices, once per page load. Local files that they replace are kept as copies. */
+  /** Merges in the changes made on other devices. @throws Error if the room cannot be reached. */
   async pull(): Promise<void> {
-    const { key } = this.#member;
-    if (key === undefined || this.#remote || this.#isPulling) return;
-    this.#isPulling = true;
-    try {
-      const { files } = await requestIdempotent<{ readonly files: Readonly<Record<string, string>> }>(
-        "GET",
-        "/room/work",
-        { key, timeoutMs },
-      );
-      const remote = new Map(Object.entries(files));
-      await this.#merge(changedSince(lastSyncedHashes(key), remote));
-      this.#markSynced(remote, key);
-      this.changed();
-    } finally {
-      this.#isPulling = false;
-    }
+    await this.#queue.run(async () => this.#pull());
+    this.changed();
+  }
+
+  /** Pulls unless this page has done so or is doing so. A failure is retried after the debounce delay. */
+  start(): void {
+    if (!this.#hasPulled && this.#queue.isIdle) this.wake();
+  }
+
+  /** Call this when the participant may have come back from another device. */
+  wake(): void {
+    this.pull().catch(() => this.changed());
+  }
+
+  /** Exports the work of all devices, or else says that this is only this device's. */
+  async export(work: WorkFiles): Promise<SavedWork> {
+    const lacking = await Promise.race([this.pull(), failAfter(exportWaitMs)]).then(
+      () => [],
+      ({ message }: Error) => [`Anything new from your other devices is left out: ${message}`],
+    );
+    const saved = await work.save();
+    return { ...saved, problems: [...saved.problems, ...lacking] };
   }
 
   /** Schedules an upload after a local change. */
   changed(): void {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.#push(), debounceMs);
+    this.#timer = setTimeout(() => void this.#queue.run(async () => this.#push()), debounceMs);
   }
 
-  async #merge(incoming: Work): Promise<void> {
-    if (incoming.size === 0) return;
-    const { changed } = await this.#work.open(workFile(incoming));
+  async #pull(): Promise<void> {
+    const { key } = this.#member;
+    if (key === undefined) return;
+    const changed = await pull(this.#store, roomOf(key), key);
+    this.#hasPulled = true;
     if (changed.length === 0) return;
     this.hasArrived.value = true;
-    announceImport(incoming.keys());
-  }
-
-  #markSynced(work: Work, key: string): void {
-    this.#remote = work;
-    const prints = Object.fromEntries([...work].map(([path, text]) => [path, fingerprint(text)]));
-    storeJson(lastSyncKey, { key, prints } satisfies LastSync);
+    announceImport(changed);
   }
 
   async #push(): Promise<void> {
     const { key } = this.#member;
-    const remote = this.#remote;
-    if (key === undefined || remote === null) return;
-    const local = readWorkFile((await this.#work.save()).text);
-    const changed = [...local].filter(([path, text]) => remote.get(path) !== text);
-    const deleted = [...remote.keys()]
-      .filter((path) => !local.has(path))
-      .map((path) => [path, null] as const);
-    if (changed.length + deleted.length === 0) return;
+    if (key === undefined) return;
     try {
-      const files = Object.fromEntries([...changed, ...deleted]);
-      await requestIdempotent("PUT", "/room/work", { key, body: { files }, timeoutMs });
-      this.#markSynced(local, key);
+      if (!this.#hasPulled) await this.#pull();
+      if (!(await push(this.#store, roomOf(key), key))) {
+        await this.#pull();
+        this.changed();
+      }
       this.isTooLarge.value = false;
     } catch (error) {
       // Retrying would fail again, so wait for the next change, which may shrink the work.
       this.isTooLarge.value =
         (error instanceof RefusedError || error instanceof GatewayError) && error.status === tooLarge;
-      if (this.isTooLarge.value) return;
       // The work is safe in this browser. Retry after the debounce delay.
-      this.changed();
+      if (!this.isTooLarge.value) this.changed();
     }
   }
 }
 
-type Fingerprints = Readonly<Record<string, number>>;
+const failAfter = async (ms: number): Promise<never> =>
+  new Promise((_, reject) => void setTimeout(() => reject(new Error("The room did not respond.")), ms));
 
-interface LastSync {
-  /** The participant's access key. */
-  readonly key: string;
-  readonly prints: Fingerprints;
-}
-
-const lastSyncSchema = object({ key: string(), prints: record(string(), number()) });
-
-const fingerprint = (text: string): number => murmurhash.v3(text);
-
-function lastSyncedHashes(key: string): Fingerprints {
-  const lastSync = loadJson(lastSyncKey, lastSyncSchema);
-  return lastSync?.key === key ? lastSync.prints : {};
-}
-
-/** The files that changed on the server since the last sync. For all others, the local copy is at least as new. */
-const changedSince = (before: Fingerprints, remote: Work): Work =>
-  new Map([...remote].filter(([path, text]) => before[path] !== fingerprint(text)));
+const roomOf = (key: string): Remote => ({
+  async read(unless) {
+    const { files } = await requestIdempotent<{ readonly files: Readonly<Record<string, string>> | null }>(
+      "GET",
+      `/room/work?unless=${unless}`,
+      { key, timeoutMs },
+    );
+    return files && new Map(Object.entries(files));
+  },
+  async write(files, bases) {
+    try {
+      await requestIdempotent("PUT", "/room/work", { key, body: { files, bases }, timeoutMs });
+      return true;
+    } catch (error) {
+      if (error instanceof RefusedError && error.status === conflict) return false;
+      throw error;
+    }
+  },
+});

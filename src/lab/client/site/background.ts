@@ -81,8 +81,11 @@ export function registerServiceWorker(): void {
     // The browser may already be installing an update.
     const follow = (): void => {
       const { installing } = registration;
-      const onInstallEnd = (): void =>
-        hadVersion && installing?.state === "redundant" ? reportFailedUpdate(registration) : offer();
+      const onInstallEnd = (): void => {
+        if (!hadVersion) reportOfflineCopy(installing?.state !== "redundant");
+        else if (installing?.state === "redundant") reportFailedUpdate(registration);
+        else offer();
+      };
       installing?.addEventListener("statechange", onInstallEnd, { once: true });
     };
     offer();
@@ -104,6 +107,17 @@ function pauseCachingWhileBusy(registration: ServiceWorkerRegistration): void {
     const timer = setInterval(requestPause, repeatMs);
     return () => clearInterval(timer);
   });
+}
+
+/** How long the notice that the offline copy is ready stays. */
+const readyNoticeMs = 10_000;
+
+function reportOfflineCopy(isReady: boolean): void {
+  const text = isReady
+    ? "The course is now stored in this browser, and works offline."
+    : "The course could not be stored for offline use. Your next visit tries again.";
+  showInCorner("lab:offline", text, { Close: (close) => close() });
+  setTimeout(() => document.getElementById("lab:offline")?.remove(), readyNoticeMs);
 }
 
 function offerUpdate(next: ServiceWorker): void {

@@ -1,26 +1,26 @@
 import { notFoundMessage } from "../../../platform/files/browser.ts";
 import type { StoredOutputs } from "../../../kernel/ipynb/index.ts";
-import type { PageHost } from "../../host/host.ts";
+import type { NotebookFiles, PageHost } from "../../host/host.ts";
 import type { LevelResults } from "../../shared/level-results.ts";
 import { filesOfUpdate, levelsFile, parseLevels, updateLevels } from "../../shared/levels-file.ts";
 import { notebookDigest } from "../../shared/merge.ts";
-import { backupFile, isBackupOf } from "../../shared/work-file.ts";
+import { lessonsOrOwn, notebookName, OwnNotebooks } from "../../shared/own-notebooks.ts";
+import { lessonPath, ownNotebookPath, ownPrefix, solutionPath, stemOf } from "../../shared/storage/paths.ts";
+import { WorkStore } from "../../shared/storage/store.ts";
 import { findLesson } from "../../shared/former-names.ts";
 import {
   type Notebook,
   type Translated,
   type Translation,
   parseNotebook,
-  serializeNotebook,
 } from "../../../kernel/ipynb/browser.ts";
 import {
   changeFile,
   readFile,
   readFolder,
   isStorageBlocked,
-  lessonFile,
+  filesInBrowser,
   siteFile,
-  solutionFile,
   readProgress,
 } from "../in-browser/storage.ts";
 import {
@@ -57,32 +57,55 @@ function parsedCopy(text: string | null, slug: string): Notebook | null {
   return parsed.get(slug)!.notebook;
 }
 
+/** The learner's work in this browser. */
+export const store = new WorkStore(
+  filesInBrowser(async (path, text) => {
+    const slug = stemOf(path);
+    // Offline, or for an exercise that this site lacks, the text counts as the learner's.
+    return path === solutionPath(slug) && text === (await stubOf(slug).catch(() => null));
+  }),
+);
+
 const copiesInBrowser: CopyStore = {
-  text: async (slug) => (await readFile(lessonFile(slug)))?.text ?? null,
+  work: store,
+  text: async (slug) => (await readFile(lessonPath(slug)))?.text ?? null,
   read: async (slug) => parsedCopy(await copiesInBrowser.text(slug), slug),
-  change: async (slug, decide) =>
-    changeFile(lessonFile(slug), (before) => {
-      const { write: next, backUp, result } = decide(() => parsedCopy(before, slug));
-      const backup = backUp && before !== null ? backupFile(slug) : null;
-      const write = {
-        ...(next !== undefined && { [lessonFile(slug)]: next && serializeNotebook(next) }),
-        ...(backup && { [backup]: before }),
-      };
-      return { write, result: { result, backup } };
-    }),
-  async keep(slug, notebook) {
-    const backup = backupFile(slug);
-    return changeFile(backup, () => ({ write: { [backup]: serializeNotebook(notebook) }, result: backup }));
-  },
-  backups: async (slug) => [...(await readFolder("backups/")).keys()].filter(isBackupOf(slug)).toSorted(),
-  readBackup: async (file) => parseNotebook((await readFile(file))!.text, file),
 };
 
 const copies = new WorkingCopies(copiesInBrowser, lessonsOfSite);
 
+const own = new OwnNotebooks(store, {
+  pathOf: (slug) => ownNotebookPath(slug.slice(ownPrefix.length)),
+  fileOf: (slug) => `${slug.slice(ownPrefix.length)}.ipynb`,
+  beside: async (_, name) => ownPrefix + name,
+});
+
+const isOwn = (slug: string): boolean => slug.startsWith(ownPrefix);
+
+/** A browser has no folders, so all of the learner's own notebooks are listed, and each is known by its name. */
+const notebooks: NotebookFiles = {
+  ...own.files,
+  async recent() {
+    const byTime = [...(await store.files.list("own/"))].sort(([, a], [, b]) => (a < b ? 1 : -1));
+    return byTime
+      .map(([path]) => stemOf(path))
+      .map((name) => ({ slug: ownPrefix + name, path: `${name}.ipynb`, name }));
+  },
+  complete: async () => [],
+  open: async (typed) => (await own.calls.lesson(ownPrefix + notebookName(typed))).slug,
+  async create(typed) {
+    const slug = ownPrefix + notebookName(typed);
+    await own.create(slug);
+    return slug;
+  },
+};
+
 /** The lesson methods of the site's host. Lessons are static files, and working copies are in IndexedDB. */
 export const lessons = {
   ...copies.calls,
+  ...lessonsOrOwn(copies.calls, own.calls, isOwn),
+  definition: async (slug, name) => (isOwn(slug) ? null : copies.calls.definition(slug, name)),
+  notebooks,
 
   async course() {
     const index = await siteIndex();
@@ -104,11 +127,13 @@ export const lessons = {
   saveLevels: async (added) => void (await addLevels(added)),
 
   async storedOutputs(slug) {
+    if (isOwn(slug)) return {};
     const file = storedOutputsFile(encodeURIComponent(slug));
     return parseSiteJson(await requireFile(file), file) as StoredOutputs;
   },
 
   async slides(slug) {
+    if (isOwn(slug)) return null;
     const file = slidesFile(encodeURIComponent(slug));
     return (parseSiteJson(await requireFile(file), file) as { readonly markdown: string | null }).markdown;
   },
@@ -140,7 +165,7 @@ export const lessons = {
 async function readEditTimes({ exercises }: SiteIndex): Promise<EditTimes> {
   const files = await readFolder("exercises/");
   const found = exercises.map(async ({ slug }): Promise<readonly [string, string][]> => {
-    const file = files.get(solutionFile(slug));
+    const file = files.get(solutionPath(slug));
     return file && file.text !== (await stubOf(slug).catch(() => null)) ? [[slug, file.changedAt]] : [];
   });
   return new Map((await Promise.all(found)).flat());

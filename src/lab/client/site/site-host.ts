@@ -1,24 +1,21 @@
 import type { PageHost, WorkFiles } from "../../host/host.ts";
 import { BrowserKernel } from "../in-browser/kernel/browser-kernel.ts";
 import { whenNotComputing, computing, firstResult, watchKernel } from "./background.ts";
-import { lessons, parseSiteJson, requireFile, siteIndex, stubOf } from "./lessons.ts";
+import { lessons, parseSiteJson, requireFile, siteIndex, store, stubOf } from "./lessons.ts";
 import type { Exercise } from "../../host/exercises.ts";
 import { afterAttempt, withHint } from "../../../judge/study/progress-record.ts";
 import type { PackedExercise, CaseResult } from "../../../judge/core/index.ts";
 import { customJudgeFile } from "../../host/site-index.ts";
 import {
-  filesInBrowser,
   updateProgress,
   readProgress,
-  changeFolder,
   mayBeEvicted,
-  readFolder,
   isStorageBlocked,
   evictionWarning,
 } from "../in-browser/storage.ts";
 import { Solutions, progressForClient } from "../../shared/solutions.ts";
 import { BrowserTypes } from "../in-browser/types/browser-types.ts";
-import { findDamaged, openWorkFile, workFile } from "../../shared/work-file.ts";
+import { exportWork, importWork } from "../../shared/storage/transfer.ts";
 import { startWorker } from "../in-browser/start-worker.ts";
 
 /** What `paxoslab site` writes into `exercise.json`. */
@@ -51,6 +48,8 @@ const exercises = {
   solution: async (slug) => solutions.read(slug),
   saveSolution: async (...save) => solutions.save(...save),
   keepAttempt: async (slug, text) => solutions.keep(slug, text),
+  offerAttempt: async (slug, text) => solutions.offer(slug, text),
+  settleSolution: async (slug, id) => solutions.settle(slug, id),
   async attempt(slug, name) {
     const text = await solutions.attempt(slug, name);
     if (text === null) throw new Error(`The attempt ${name} does not exist.`);
@@ -103,21 +102,15 @@ async function packedExercise(slug: string): Promise<PackedExercise | undefined>
   return isOwn ? { slug, folder: "", script: await requireFile(customJudgeFile(slug)) } : undefined;
 }
 
-const solutions = new Solutions(filesInBrowser(stubOf));
+const solutions = new Solutions(store, {
+  stub: stubOf,
+  place: () => (isStorageBlocked() ? "this page only" : "this browser"),
+});
 
 /** Exports and imports the learner's work, to move it between browsers or to and from the local lab. */
 const work: WorkFiles = {
-  async save() {
-    const files = new Map([...(await readFolder())].map(([path, { text }]) => [path, text]));
-    return { text: workFile(files), problems: findDamaged(files) };
-  },
-  async open(text) {
-    return changeFolder((here) => {
-      const { kept, written, problems } = openWorkFile(here, text, new Date());
-      const write = Object.fromEntries([...kept, ...written]);
-      return { write, result: { changed: [...written.keys()], problems } };
-    });
-  },
+  save: async () => exportWork(store),
+  open: async (text) => importWork(store, text),
   isLostWithPage: isStorageBlocked(),
   risk: async () =>
     !isStorageBlocked() && (await mayBeEvicted()) ? evictionWarning(navigator.userAgent) : null,

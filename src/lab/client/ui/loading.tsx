@@ -1,6 +1,7 @@
 import { useContext, useEffect, useState } from "preact/hooks";
 import { showInCorner } from "./corner-notice.ts";
 import { homeUrl } from "../address.ts";
+import { describeSafety } from "../model/drafts.ts";
 import { Link, Button } from "./controls.tsx";
 import { createContext, type ComponentChildren } from "preact";
 import type { PageHost, TokenLogin } from "../../host/host.ts";
@@ -25,7 +26,7 @@ export function LoadingIndicator() {
   return (
     <div class="waiting">
       <p role="status">
-        {passedMs < longMs ? "Loading …" : "This is taking longer than expected. Your work is safe."}
+        {passedMs < longMs ? "Loading …" : `This is taking longer than expected. ${describeSafety()}`}
       </p>
       {passedMs === longMs && <Button onClick={() => void reloadIfReachable()}>Try again</Button>}
     </div>
@@ -45,7 +46,7 @@ export function reportMissingChunks(): void {
   const showNotice = (): void =>
     showInCorner(
       "lab:missing-part",
-      "Part of this page could not be loaded, so some features may not work. Your work is safe.",
+      `Part of this page could not be loaded, so some features may not work. ${describeSafety()}`,
       {
         "Try again": async () => {
           await reloadIfReachable();

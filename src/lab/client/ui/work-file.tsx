@@ -6,7 +6,9 @@ import { storeJson, loadJson } from "../model/browser-store.ts";
 import { announceImport } from "../model/tabs.ts";
 import { useHost } from "./loading.tsx";
 import { Button, download } from "./controls.tsx";
-import type { WorkFiles } from "../../host/host.ts";
+import type { PageHost } from "../../host/host.ts";
+import { describeNotTaken } from "../../shared/storage/not-taken.ts";
+import { drafts } from "../model/drafts.ts";
 
 /** The key includes the base URL, since several sites may share an origin. */
 const savedAtKey = `paxoslab:saved-to-file:${homeUrl}`;
@@ -19,16 +21,15 @@ interface Status {
 
 /** The buttons that export all work to a file and import it, to move it between devices, sites and the local lab. */
 export function WorkFile() {
-  const { work } = useHost();
+  const host = useHost();
   const [{ sentence, problems }, setStatus] = useState<Status>({ sentence: "", problems: [] });
   const attempt = async (task: () => Promise<Status>) => {
     setStatus(await task().catch((error: Error) => ({ sentence: error.message, problems: [] })));
   };
   const save = async (): Promise<Status> => {
-    const problems = await saveToFile(work);
+    const status = await saveToFile(host);
     storeJson(savedAtKey, new Date().toISOString());
-    const problemsIntro = problems.length === 0 ? "" : " These parts are damaged:";
-    return { sentence: `Saved all your work to ${workFileName}.${problemsIntro}`, problems };
+    return status;
   };
   const open = async (input: HTMLInputElement): Promise<Status> => {
     const file = input.files?.[0];
@@ -37,9 +38,10 @@ export function WorkFile() {
     requireSize(file.name, file.size, fileLimits.workFileInPage);
     const text = await file.text();
     requireJsonLimits(file.name, text, fileLimits.workFileInPage);
-    const { changed, problems } = await work.open(text);
-    if (changed.length > 0) announceImport(changed);
-    return { sentence: describeImport(changed.length, problems.length), problems };
+    const { changed, notTaken, problems } = await host.work.open(text);
+    announceImport([...changed, ...notTaken.map(({ path }) => path)]);
+    const sentence = describeImport(changed.length, notTaken.length + problems.length);
+    return { sentence, problems: [...notTaken.map(describeNotTaken), ...problems] };
   };
   return (
     <div class="work-file">
@@ -71,7 +73,7 @@ export function WorkFile() {
 }
 
 function describeImport(changed: number, problems: number): string {
-  const problemsIntro = problems === 0 ? "" : " These parts of the file could not be imported:";
+  const problemsIntro = problems === 0 ? "" : " These parts of the file were not taken:";
   if (changed > 0)
     return `Your work has been imported. Anything that it replaced was backed up.${problemsIntro}`;
   return problems === 0
@@ -100,23 +102,31 @@ function EvictionWarning() {
 
 const workFileName = "paxoslab-work.json";
 
-/** Downloads all work as a file. @returns one message for each damaged part. */
-export async function saveToFile(work: WorkFiles): Promise<readonly string[]> {
-  const { text, problems } = await work.save();
+/** Downloads all work as a file. @throws Error if there is none. */
+export async function saveToFile(host: PageHost): Promise<Status> {
+  const left = drafts.own();
+  const { text, count, problems } = await (left.length === 0
+    ? host.work.save()
+    : (await import("../model/export.ts")).exportWithDrafts(host, left));
+  if (count === 0) throw new Error(["There is no work to save yet.", ...problems].join(" "));
   download(new Blob([text], { type: "application/json" }), workFileName);
-  return problems;
+  const sentence =
+    problems.length === 0
+      ? `Saved all your work to ${workFileName}.`
+      : `Saved your work to ${workFileName}, but these parts are missing or damaged:`;
+  return { sentence, problems };
 }
 
 /** Warns if browser storage is unavailable. @param save flushes pending edits, so that an export includes them. */
 export function LostWithPage({ save }: { readonly save: () => Promise<unknown> }) {
-  const { work } = useHost();
+  const host = useHost();
   const [problem, setProblem] = useState("");
-  if (work.isLostWithPage !== true) return null;
+  if (host.work.isLostWithPage !== true) return null;
   const toFile = () =>
     save()
-      .then(async () => saveToFile(work))
+      .then(async () => saveToFile(host))
       .then(
-        (problems) => setProblem(problems.join(" ")),
+        ({ problems }) => setProblem(problems.join(" ")),
         ({ message }: Error) => setProblem(message),
       );
   return (

@@ -29,7 +29,9 @@ import { importableIn } from "./importable.ts";
 import { SolutionTypes } from "./solution-types.ts";
 import { readTask } from "./task.ts";
 import type { Language } from "../../host/kernel.ts";
-import { type WorkFolders, solutionFilesOnDisk } from "../work-folder.ts";
+import { shownPath } from "../../../judge/study/folders.ts";
+import type { WorkStore } from "../../shared/storage/store.ts";
+import type { WorkFolders } from "../storage/files.ts";
 
 /** Updates an exercise's progress record and returns the client's view of it. */
 type UpdateProgress = (
@@ -41,9 +43,11 @@ type UpdateProgress = (
 export function exerciseCalls(
   app: FastifyInstance,
   { exercises, work }: WorkFolders,
+  store: WorkStore,
   hiddenSolutions: readonly string[],
 ) {
-  const solutions = new Solutions(solutionFilesOnDisk(exercises));
+  const place = (slug: string): string => shownPath(solutionFile(slug, exercises));
+  const solutions = new Solutions(store, { stub: stubText, place });
   const checkers = new ReadyChecker();
   const progressFile = join(work, "progress.json");
   app.addHook("preClose", async () => checkers.close());
@@ -76,6 +80,8 @@ export function exerciseCalls(
     solution: async (slug) => solutions.read(entryOf(slug).slug),
     saveSolution: async (slug, text, revision) => solutions.save(entryOf(slug).slug, text, revision),
     keepAttempt: async (slug, text) => solutions.keep(entryOf(slug).slug, text),
+    offerAttempt: async (slug, text) => solutions.offer(entryOf(slug).slug, text),
+    settleSolution: async (slug, id) => solutions.settle(entryOf(slug).slug, id),
     async attempt(slug, name) {
       const text = await solutions.attempt(entryOf(slug).slug, name);
       if (text === null) throw notFound(`The attempt ${name}`);

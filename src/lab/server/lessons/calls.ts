@@ -2,7 +2,8 @@ import { join } from "node:path";
 import { safeParse, summarize } from "valibot";
 import type { Calls } from "../../host/calls.ts";
 import type { Course } from "../../host/lessons.ts";
-import type { OwnNotebooks } from "./own-notebooks.ts";
+import { lessonsOrOwn, type OwnNotebooks } from "../../shared/own-notebooks.ts";
+import type { NotebookList } from "../storage/notebook-list.ts";
 import { catalogue as allExercises } from "../../../judge/core/index.ts";
 import { readProgressOrExplain } from "../../../judge/study/progress.ts";
 import type { KernelRegistry } from "../kernels/registry.ts";
@@ -19,17 +20,17 @@ import { LevelsRefused } from "../../shared/levels-file.ts";
 import { isDay, recordEvent } from "../../shared/review-history.ts";
 import { levelResultsIn, reviewHistoryIn } from "./records.ts";
 import { reviewQuestions, planReview, type StudiedLesson, studiedLesson } from "../../shared/recall.ts";
-import type { CopiesOnDisk } from "../work-folder.ts";
-import { readEditTimes } from "../work-folder.ts";
+import { readEditTimes, type WorkFolder } from "../storage/folder.ts";
 import type { WorkingCopies } from "../../shared/working-copies.ts";
 import { readSlides } from "./slides.ts";
 import { exercisesOf } from "../../shared/solutions.ts";
 
 export interface CourseParts {
   readonly catalogue: Catalogue;
-  readonly disk: CopiesOnDisk;
+  readonly disk: WorkFolder;
   readonly copies: WorkingCopies;
-  readonly notebooks: OwnNotebooks;
+  readonly notebooks: NotebookList;
+  readonly own: OwnNotebooks;
   readonly registry: KernelRegistry;
   readonly sessions: Sessions;
   /** The folder with the learner's solutions. */
@@ -42,9 +43,11 @@ export function lessonCalls(parts: CourseParts) {
     catalogue,
     copies: { calls },
     notebooks,
+    own,
     registry,
     sessions,
   } = parts;
+  const cells = lessonsOrOwn(calls, own.calls, (slug) => notebooks.has(slug));
   const levels = levelResultsIn(parts.disk.folder);
   return {
     course: async () => listCourse(parts, await levels.read()),
@@ -56,20 +59,18 @@ export function lessonCalls(parts: CourseParts) {
       });
     },
     searchIndex: cachedSearchIndex(catalogue),
+    ...cells,
     async lesson(slug) {
-      const lesson = await (notebooks.has(slug) ? notebooks.read(slug) : calls.lesson(slug));
+      const lesson = await cells.lesson(slug);
       if (lesson.cells.length > maxCellsInPage)
         throw tooManyCells(lesson.file ?? `${lesson.slug}.ipynb`, lesson.cells.length);
       return lesson;
     },
     storedOutputs: async (slug) => (notebooks.has(slug) ? {} : catalogue.storedOutputs(slug)),
     async slides(slug) {
-      const notebook = notebooks.pathOf(slug) ?? catalogue.fileOf((await catalogue.read(slug)).slug);
+      const notebook = notebooks.fileOf(slug) ?? catalogue.fileOf((await catalogue.read(slug)).slug);
       return readSlides(notebook, parts.disk.folder);
     },
-    saveLesson: async (slug, save) => (notebooks.has(slug) ? notebooks : calls).saveLesson(slug, save),
-    keepCells: async (slug, cells) => (notebooks.has(slug) ? notebooks : calls).keepCells(slug, cells),
-    earlierCopy: async (slug, name) => (notebooks.has(slug) ? null : calls.earlierCopy(slug, name)),
     definition: async (slug, name) => (notebooks.has(slug) ? null : calls.definition(slug, name)),
     async resetLesson(slug) {
       const reset = await calls.resetLesson(slug);

@@ -75,11 +75,7 @@ export function addContentsRoutes(
     async ({ params, body }) => {
       const lesson = await lessonAt(params["*"]);
       if (body?.type !== "notebook") throw new HttpError(400, "Only notebooks can be saved here.");
-      // Jupyter clients send no revision (they compare modification times). An open lab page sees this as another tab's save.
-      const { revision = null } = (await copies.open(lesson)) ?? {};
-      const { kind } = await copies.save(lesson, revision, lessonCells(parseBody(body, params["*"])));
-      if (kind === "conflict")
-        throw new HttpError(409, "This lesson was saved from another tab at the same moment: save again.");
+      await copies.overwrite(lesson, lessonCells(parseBody(body, params["*"])));
       return modelOf(lesson, null);
     },
   );

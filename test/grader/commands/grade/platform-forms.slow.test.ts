@@ -1,7 +1,7 @@
 /** Submissions in the forms that the platforms' export code gives them. */
 import { expect, it } from "vitest";
 import { contentsOf } from "../../../../src/grader/intake/contents.ts";
-import { workFile } from "../../../../src/lab/shared/work-file.ts";
+import { workFile } from "../../../../src/lab/shared/storage/work-file.ts";
 import { escapeHtml } from "../../../../src/text/index.ts";
 import { recipientInMoodle } from "../../importers.ts";
 import { oneHomework, right, wrong } from "./one-homework.ts";

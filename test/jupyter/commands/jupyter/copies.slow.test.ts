@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from "vitest";
 import { readNotebook, writeNotebook } from "../../../../src/kernel/ipynb/index.ts";
 import { ownSpec } from "../../../../src/kernel/client/index.ts";
 import { copyCourse } from "../../../../src/jupyter/commands/jupyter/copies.ts";
-import { saveWork } from "../../../../src/lab/server/work-folder.ts";
+import { WorkFolder } from "../../../../src/lab/server/storage/folder.ts";
 import { folderOfSuite } from "../../../support/folders.ts";
 import { globIn } from "../../../support/glob.ts";
 
@@ -13,7 +13,7 @@ const [lessons, exercises] = [join(work, "notebooks"), join(work, "exercises")];
 beforeAll(async () => copyCourse({ work, exercises, kernel: ownSpec() }));
 
 test("a work file contains none of the copies until they are used", async () => {
-  expect(await saveWork({ work, exercises })).toMatchObject({ count: 0, problems: [] });
+  expect(await new WorkFolder(work).export()).toMatchObject({ count: 0, problems: [] });
 });
 
 test("every link in the copied lessons leads to a file in the work folder", async () => {

@@ -12,9 +12,9 @@ import {
   writeNotebook,
   type Cell,
 } from "../../../../src/kernel/ipynb/index.ts";
-import { byCells } from "../../../../src/lab/server/lessons/by-cells.ts";
+import { isAsHandedOut, updatedCopy } from "../../../../src/lab/server/lessons/jupyter-copy.ts";
 import { findDependencies } from "../../../../src/lab/shared/needed-cells.ts";
-import { digestOf } from "../../../../src/judge/study/stubs.ts";
+import { parseNotebook } from "../../../../src/kernel/ipynb/index.ts";
 import { gameLevels } from "../../../../src/course/levels/catalogue.ts";
 import { solutions } from "../../../course/levels/solutions.ts";
 import { folderOfSuite } from "../../../support/folders.ts";
@@ -349,14 +349,16 @@ describe("in JupyterLab", { timeout: 240_000, ...needs(whyNoJupyterLab, whyNoBro
     await command(page, "apputils:change-theme", { theme: "JupyterLab Light" });
   });
 
-  test("a lesson that was only opened and saved still takes updates, also if 0.4.0 handed it out", async () => {
+  test("a lesson that was only opened and saved keeps its merge base, and takes updates", async () => {
     const [path, file] = ["notebooks/04-duels.ipynb", join(home, "work/notebooks/04-duels.ipynb")];
     const original = readFileSync(file, "utf8");
     await command(await open(path), "docmanager:save");
     const saved = readFileSync(file, "utf8");
     expect(saved).not.toBe(original);
-    const next = original.replace("## Recap", "## Summary");
-    for (const recorded of [byCells.digestOf(original), digestOf(original)])
-      expect(byCells.stateOf(saved, next, recorded)).toBe("outdated");
+    const [copy, next] = [saved, original.replace("## Recap", "## Summary")].map((text) =>
+      parseNotebook(text, path),
+    );
+    expect([isAsHandedOut(copy!), copy!.metadata["paxoslab"]]).toEqual([true, next!.metadata["paxoslab"]]);
+    expect(JSON.stringify(updatedCopy(copy!, next!))).toContain("## Summary");
   });
 });

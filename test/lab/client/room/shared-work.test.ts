@@ -1,8 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { WorkFiles } from "../../../../src/lab/host/host.ts";
-import type { Member } from "../../../../src/lab/client/room/member.ts";
 import { SharedWork } from "../../../../src/lab/client/room/shared-work.ts";
-import { workFile } from "../../../../src/lab/shared/work-file.ts";
+import { exportWork, importWork } from "../../../../src/lab/shared/storage/transfer.ts";
+import { workOf } from "../../shared/storage/memory-files.ts";
 import { openBrowserStorage } from "../browser-storage.ts";
 import { roomHeader } from "../../../../src/lab/host/room.ts";
 import { openPageEvents } from "./page-events.ts";
@@ -34,9 +33,7 @@ test.each([
         { status: 413, headers },
       );
     });
-    const text = workFile(new Map([["exercises/quorum/quorum.ts", "// long"]]));
-    const files: Partial<WorkFiles> = { save: async () => ({ text, problems: [] }) };
-    const work = new SharedWork({ key: "mine" } as Member, files as WorkFiles);
+    const work = new SharedWork({ key: "mine" }, workOf({ "exercises/quorum/quorum.ts": "// long" }).store);
     await work.pull();
     await vi.advanceTimersByTimeAsync(60_000);
     expect([sent, work.isTooLarge.value]).toEqual([1, true]);
@@ -45,3 +42,16 @@ test.each([
     expect(sent).toBe(2);
   },
 );
+
+test("an export says that it lacks the work of other devices if the room cannot be reached", async () => {
+  vi.stubGlobal("fetch", async () => Promise.reject(new TypeError("offline")));
+  const { store } = workOf({ "exercises/quorum/quorum.ts": "// mine" });
+  const files = {
+    save: async () => exportWork(store),
+    open: async (text: string) => importWork(store, text),
+  };
+  expect(await new SharedWork({ key: "mine" }, store).export(files)).toMatchObject({
+    count: 1,
+    problems: ["Anything new from your other devices is left out: The room is not responding."],
+  });
+});

@@ -115,8 +115,8 @@ describeLab("an exercise in the lab", (visit) => {
     await page.evaluate(() => Object.defineProperty(document, "hidden", { value: true }));
     await writeFile(file, "// from an editor again\n");
     await fillEditor(editor(), "// <b>typed</b> here\n");
-    await page.getByLabel("The version on disk").getByText("from an editor again").waitFor();
-    await page.getByRole("button", { name: "Keep mine" }).click();
+    await page.getByLabel("How the two versions differ").getByText("from an editor again").waitFor();
+    await page.getByRole("button", { name: "Keep this version" }).click();
     await page.getByText("Saved in").waitFor();
     await expect.poll(async () => readFile(file, "utf8")).toBe("// <b>typed</b> here\n");
     await page.getByText(/Earlier attempts \(\d\)/).click();

@@ -28,12 +28,12 @@ export class LabVisit {
   }
 
   /** Stops the server and starts it again at the same address, knowing the same token unless there is a new one. */
-  async restartServer(whileDown: () => Promise<void>, newToken?: string): Promise<void> {
+  async restartServer(whileDown: () => Promise<void>, newToken?: string, work = "work"): Promise<void> {
     const { port, url } = this.lab;
     const token = newToken ?? new URL(url).searchParams.get("token") ?? "";
     await this.lab.close();
     await whileDown();
-    this.lab = await startLab({ port, token, notebooks: this.folder, work: join(this.folder, "work") });
+    this.lab = await startLab({ port, token, notebooks: this.folder, work: join(this.folder, work) });
   }
 
   /** A lesson whose kernel is ready, in place of the one before. */

@@ -53,7 +53,7 @@ describeLab("a lesson that is being edited in another tab", (visit) => {
     const conflict = second.notice("there are two versions");
     await conflict.waitFor();
     expect(await second.editor("after").textContent()).toBe("'second'");
-    await conflict.getByRole("button", { name: "Keep mine" }).click();
+    await conflict.getByRole("button", { name: "Keep this version" }).click();
     await second.isSaved();
     await second.notice("The other version was backed up to").waitFor();
     await first.page.reload();

@@ -7,7 +7,7 @@ import {
   emptyHistory,
   type ReviewHistory,
 } from "../../../../src/lab/shared/review-history.ts";
-import { mergeWork } from "../../../../src/lab/shared/work-file.ts";
+import { imported } from "../storage/memory-files.ts";
 import { always } from "../../../support/always.ts";
 
 const day = fc.integer({ min: 1, max: 28 }).map((date) => `2026-07-${String(date).padStart(2, "0")}`);
@@ -32,7 +32,7 @@ it("historyOrEmpty returns an empty history for a damaged file", () => {
     expect(historyOrEmpty(text)).toEqual(emptyHistory);
 });
 
-it("mergeWork keeps the later answer to each question in two review histories", () => {
+it("an import keeps the later answer to each question in two review histories", async () => {
   const one: ReviewHistory = {
     version: 1,
     putAwayOn: null,
@@ -43,12 +43,11 @@ it("mergeWork keeps the later answer to each question in two review histories", 
     putAwayOn: "2026-07-08",
     questions: { "01/a": { box: 0, on: "2026-07-08" }, "02/a": { box: 1, on: "2026-07-02" } },
   };
-  const written = mergeWork(
-    new Map([["recall.json", serialiseHistory(one)]]),
-    new Map([["recall.json", serialiseHistory(other)]]),
-    new Date(0),
+  const { files } = await imported(
+    { "recall.json": serialiseHistory(one) },
+    { "recall.json": serialiseHistory(other) },
   );
-  expect(historyOrEmpty(written.get("recall.json"))).toEqual({
+  expect(historyOrEmpty(files["recall.json"])).toEqual({
     version: 1,
     putAwayOn: "2026-07-08",
     questions: {

@@ -47,7 +47,7 @@ export class WorkStore {
   /** Changes a few files. Their backups are read only if the plan needs them, since an ordinary save does not. */
   async change<T>(paths: string | readonly string[], plan: (change: WorkChange) => T): Promise<T> {
     const all = [paths].flat();
-    const quick = await this.#run(scopeOf(all), plan, ({ usesBackups }) => !usesBackups);
+    const quick = await this.#run(scopeOf(all), plan, false);
     const { result, failures } = quick.isDone ? quick : await this.#run(withBackups(all), plan);
     const [failure] = failures.values();
     if (failure) throw failure;
@@ -79,7 +79,8 @@ export class WorkStore {
     return new WorkChange(before, new Date(), this.files.isShared);
   }
 
-  async #run<T>(scope: Scope, plan: (change: WorkChange) => T, mayWrite = (_: WorkChange): boolean => true) {
+  async #run<T>(scope: Scope, plan: (change: WorkChange) => T, hasBackups = true) {
+    const mayWrite = ({ usesBackups }: WorkChange): boolean => hasBackups || !usesBackups;
     let [change, result] = [] as unknown as [WorkChange, T];
     const failures = await this.files.change(scope, (before) => {
       change = this.#begin(before);

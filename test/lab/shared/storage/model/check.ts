@@ -1,6 +1,6 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { onTestFinished, vi } from "vitest";
 import { Room } from "../../../../../src/workshop/room.ts";
 import { databasePath, RoomStore } from "../../../../../src/workshop/store.ts";

@@ -8,7 +8,7 @@
  * - once all faults have ended, each device can export every such line, and each in the room also those of the other.
  */
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, vi } from "vitest";
 import { noFaults, type Faults } from "./course.ts";
 

@@ -142,7 +142,7 @@ describeLab("the lab in a browser", (visit) => {
     await lesson.run("sum");
     const pid = Number(await lesson.output("sum").textContent());
     process.kill(pid, "SIGKILL");
-    await lesson.notice("The kernel died; your text and outputs are safe.").waitFor();
+    await lesson.notice("The kernel died. Your text and outputs are unaffected.").waitFor();
     expect(await lesson.editor("sum").textContent()).toBe("process.ppid");
     expect(await lesson.output("sum").textContent()).toBe(String(pid));
     await lesson.notice("The kernel died").getByRole("button", { name: "Restart kernel" }).click();

@@ -1,5 +1,5 @@
 import { isRecord } from "../text/index.ts";
-import { displayOf, type MimeBundle } from "./mime.ts";
+import { displayOf, mimeBundle, type MimeBundle } from "./mime.ts";
 import { isTrace, summary, table } from "./table.ts";
 
 /** The options of `show`. */
@@ -27,6 +27,10 @@ function toBundle(value: unknown): MimeBundle {
   if (isTrace(value)) return toBundle(summary(value));
   if (isRecord(value) && isTrace(value["trace"])) return toBundle(summary(value["trace"]));
   if (isListOfRecords(value)) return toBundle(table(value));
+  if (isRecord(value) && isListOfRecords(value["data"]) && isRecord(value["layout"])) {
+    const [data, layout, config] = [value["data"], value["layout"], Object(value["config"]) as object];
+    return mimeBundle({ kind: "plotly", title: "A Plotly chart", alt: "", data, layout, config });
+  }
   return { "text/plain": JSON.stringify(value, null, 2) ?? String(value) };
 }
 

@@ -142,3 +142,9 @@ test("a figure renders through Jupyter.display, and as plain text through util.i
   expect(inspect(figure)).toBe(mimeBundle(figure)["text/plain"]);
   expect(JSON.parse(JSON.stringify(figure))).toEqual({ ...figure });
 });
+
+test("show draws a figure in Plotly's own form", () => {
+  const figure = { data: [{ x: [1, 2], y: [3, 4] }], layout: { title: { text: "Latency" } } };
+  show(figure, { host });
+  expect(last()["application/vnd.plotly.v1+json"]).toMatchObject(figure);
+});

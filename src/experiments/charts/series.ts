@@ -23,6 +23,11 @@ export function estimateOf(
   name: string,
   asked: EstimateName,
 ): EstimateName {
+  if (!["mean", "median", "p95", "p99"].includes(asked)) {
+    throw new RangeError(
+      `\`estimate\` must be "mean", "median", "p95" or "p99"; got ${JSON.stringify(asked)}. Draw one chart for each.`,
+    );
+  }
   return measures[name]!.isYesOrNo === true ? "mean" : asked;
 }
 

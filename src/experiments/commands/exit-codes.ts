@@ -6,6 +6,6 @@ export const experimentExitCode = exitCodes({
   file: [4, "a file is missing or invalid, or cannot be written"],
   interrupted: [
     130,
-    "interrupted; completed runs are in the result and the cache, and the same command resumes",
+    "interrupted; completed runs are in the result, and with a cache the same command resumes",
   ],
 });

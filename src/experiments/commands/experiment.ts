@@ -32,7 +32,7 @@ export function addExperimentCommand(program: Command): void {
     .option("--jobs <n>", "number of threads (default: one per processor)", parseJobs)
     .option("--shard <i/n>", "run only shard i of n, numbered from 0", parseShard)
     .option("--first-seed <n>", "the first seed (default: 1)", parseCount)
-    .option("--cache <dir>", "the folder in which results are cached, so that no run is repeated")
+    .option("--cache <dir>", "cache the runs in this folder (default: only those of built-in experiments)")
     .option("--no-cache", "neither read nor write the cache")
     .addHelpText("after", helpText + experimentExitCode.inHelp)
     .action(async (nameOrPath: string | undefined, flags: ExperimentFlags) => {

@@ -39,11 +39,13 @@ export function addRunCommand(program: Command): void {
     )
     .addHelpText("after", parametersHelp)
     .addHelpText("after", helpText + runExitCode.inHelp)
-    .action(async (files: readonly string[], flags: RunFlags) => {
+    .action(async (files: readonly string[], flags: RunFlags, command: Command) => {
       const [file = "", ...others] = files;
       if (others.length === 0 && isScript(file)) {
-        if (!flags.execute)
-          throw badUsage(`--no-execute applies only to notebooks, and ${file} is a program.`);
+        const given = command.options.find(
+          (option) => command.getOptionValueSource(option.attributeName()) === "cli",
+        );
+        if (given) throw badUsage(`${given.long} applies only to notebooks, and ${file} is a program.`);
         process.exitCode = await runScript(file);
         return;
       }

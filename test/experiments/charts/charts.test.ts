@@ -230,6 +230,10 @@ describe("figureOf", () => {
     expect(() => sweepLines(runSweep(errand, { set: { work: [9] } }), { x: "size", y: "took" })).toThrow(
       "no run of errands has measured took",
     );
+    // @ts-expect-error a chart has one estimate
+    expect(() => sweepLines(errands, { x: "size", y: "took", estimate: ["median", "p99"] })).toThrow(
+      "`estimate` must be",
+    );
     // @ts-expect-error there is no such measure
     expect(() => sweepLines(errands, { x: "size", y: "cost" })).toThrow('errands has no measure "cost"');
   });

@@ -115,7 +115,7 @@ async function planTask(nameOrPath: string, flags: ExperimentFlags): Promise<Tas
     plan,
     file,
     jobs: flags.jobs ?? availableParallelism(),
-    cacheFolder: cacheFolderOf(flags),
+    cacheFolder: cacheFolderOf(flags, nameOrPath),
     compareTarget,
     precision: precision === undefined ? null : resolvePrecision(experiment, precision),
   };
@@ -138,9 +138,11 @@ async function compareTargetOf(
   );
 }
 
-function cacheFolderOf({ cache }: ExperimentFlags): string | null {
-  if (cache === false) return null;
-  return typeof cache === "string" ? cache : join(envPaths("paxoslab", { suffix: "" }).cache, "experiments");
+/** The cache sees an experiment's code, but not the files or variables that it reads. Only the built-in ones are known to read none. */
+function cacheFolderOf({ cache }: ExperimentFlags, nameOrPath: string): string | null {
+  if (typeof cache === "string") return cache;
+  if (cache === false || !catalogue.some(({ name }) => name === nameOrPath)) return null;
+  return join(envPaths("paxoslab", { suffix: "" }).cache, "experiments");
 }
 
 /** The first Ctrl-C waits for the runs in progress, and the second abandons them. */
@@ -180,7 +182,7 @@ function countsText({ known, computed, sweep: { missing } }: SweepResult): strin
 
 function resumeAdvice({ cacheFolder }: SweepTask): string {
   return cacheFolder === null
-    ? "Interrupted. Without a cache, the same command will start from the beginning.\n"
+    ? "Interrupted. Without a cache, the same command will start from the beginning. Add --cache DIR to keep the runs.\n"
     : "Interrupted. Run the same command to resume.\n";
 }
 

@@ -4,7 +4,7 @@ import { TimeLimitError } from "../../tools/verify/index.ts";
 import { InvalidClause, predicateOf, type Clause, type Predicate } from "./clause.ts";
 import { memoise } from "./memoise.ts";
 import { reachableStates, type Reached } from "./reachable.ts";
-import { repeatUntil } from "./repeat.ts";
+import { patiently, repeatUntil } from "./repeat.ts";
 import { findCounterexample } from "./search.ts";
 import { readerOf, type State, type StateSpace } from "./states.ts";
 import { applyStep, type Step } from "./steps.ts";
@@ -27,7 +27,7 @@ export function judge(space: StateSpace, clauses: Clauses, maxCandidates = 1_500
   if (typeof clauses !== "object" || clauses === null)
     return { kind: "invalid", problem: "Pass the clauses as an object, such as { myClause: (s) => … }." };
   let running = "";
-  try {
+  const attempt = (): Judgement => {
     const named = [...Object.entries(clauses), ["agreement", agreement] as const];
     const conjuncts = named.map(([name, clause]) => {
       const predicate = predicateOf(space, name, clause);
@@ -44,13 +44,13 @@ export function judge(space: StateSpace, clauses: Clauses, maxCandidates = 1_500
       return false;
     });
     return judgement;
+  };
+  try {
+    return patiently(attempt);
   } catch (error) {
     if (error instanceof InvalidClause) return { kind: "invalid", problem: error.message };
     if (!(error instanceof TimeLimitError)) throw error;
-    const problem = error.wasSuspended
-      ? "The check was suspended for too long. Run it again."
-      : excessText(`The clause “${running}”`, stepLimits);
-    return { kind: "invalid", problem };
+    return { kind: "invalid", problem: excessText(`The clause “${running}”`, stepLimits) };
   }
 }
 

@@ -1,12 +1,6 @@
 /** Checks a lesson's listing, and attacks it without each of its lettered lines. */
 import { muted, type Model } from "../../engine/check/index.ts";
-import {
-  keepingOrder,
-  protocolOf,
-  TwinError,
-  type ProtocolTypes,
-  type Script,
-} from "../../protocols/core/index.ts";
+import type { ProtocolTypes, Script } from "../../protocols/core/index.ts";
 import { formatList } from "../../text/index.ts";
 import {
   withDisplay,
@@ -57,36 +51,9 @@ const maxDrawnSteps = 500;
 const watched = async <T>(work: () => T): Promise<T> =>
   withWatchdog(stepSeconds, async (watch) => watch(() => muted(work), 10));
 
-/**
- * An edit may depend on the order in which a collection was filled. The check then keeps that order, instead of refusing the edit.
- * It tries one field at a time first, because each order multiplies the states.
- */
-export async function withOrderIfNeeded<T>(
-  Class: ProcessClass,
-  work: (adapt: Adapter) => Promise<T>,
-): Promise<T> {
-  const initial = await watched(() => protocolOf(Class, 3).initial(0));
-  const fields = Object.keys(initial).filter((field) => Array.isArray(Reflect.get(initial, field)));
-  const adapters: readonly Adapter[] = [
-    (one) => one,
-    ...fields.map((field) => (one: ProcessClass) => keepingOrder(one, field)),
-  ];
-  for (const adapt of adapters) {
-    try {
-      return await work(adapt);
-    } catch (error) {
-      const { cause } = error as Error;
-      if (!(cause instanceof TwinError) || cause.sortedPlace === null) throw error;
-    }
-  }
-  return work(keepingOrder);
-}
-
-type Adapter = (Class: ProcessClass) => ProcessClass;
-
 export const harnessFor = (subject: Omit<Subject, "stages">): Harness => ({
   subject: { ...subject, stages: (Class) => subject.checksOf(Class).stages(Class) },
-  check: async (Class) => withOrderIfNeeded(Class, async (adapt) => check(subject, Class, adapt)),
+  check: async (Class) => check(subject, Class),
   async strike(Class, letter) {
     const source = new ClassSource(Class);
     const lines = letteredLines(source, letter);
@@ -97,14 +64,7 @@ export const harnessFor = (subject: Omit<Subject, "stages">): Harness => ({
         letter: line.letter!,
         method,
         text: line.text,
-        attack: await withOrderIfNeeded(Class, async (adapt) =>
-          attackOn(
-            { ...checks, stages: (one) => checks.stages(adapt(one)) },
-            subject.recorded[line.letter!],
-            source,
-            line,
-          ),
-        ),
+        attack: await attackOn(checks, subject.recorded[line.letter!], source, line),
       });
     const playback = { ...strikes.find((strike) => strike.letter === letter)!.attack, strikes };
     return withDisplay({ playback }, () => ({
@@ -115,12 +75,8 @@ export const harnessFor = (subject: Omit<Subject, "stages">): Harness => ({
 });
 
 /** Tries the quorums, the stages, the steps of the proof and progress, in that order. */
-async function check(
-  subject: Omit<Subject, "stages">,
-  Class: ProcessClass,
-  adapt: Adapter,
-): Promise<StagedResult<V>> {
-  const checks = await watched(() => subject.checksOf(adapt(Class)));
+async function check(subject: Omit<Subject, "stages">, Class: ProcessClass): Promise<StagedResult<V>> {
+  const checks = await watched(() => subject.checksOf(Class));
   // An edit may leave messages that the sheet cannot read, or names that a copy cannot see. The usual player then shows the run.
   const drawn = ({ script, modelOf }: Omit<ScriptedRun, "name">, title?: string): Playback | undefined =>
     ifItFits(() =>
@@ -129,7 +85,7 @@ async function check(
         script,
         title,
         proof: checks.proof,
-        modelOf: (one) => modelOf(adapt(one)),
+        modelOf,
       }),
     ) ?? undefined;
   const findings: string[] = [];
@@ -137,7 +93,7 @@ async function check(
     const found = await watched(trial);
     if (typeof found === "string") findings.push(found);
     if (typeof found !== "object") return undefined;
-    const model = found.modelOf(adapt(Class));
+    const model = found.modelOf(Class);
     const result = await watched(() => replayedResult(model, found.script));
     return stagedResult([{ name: found.name, model }], [result], {
       draw: (_, script) => drawn({ ...found, script }),
@@ -145,7 +101,7 @@ async function check(
   };
   const split = await violationBy(checks.quorums);
   if (split !== undefined) return split;
-  const stages = await watched(() => checks.stages(adapt(Class)));
+  const stages = await watched(() => checks.stages(Class));
   const options = {
     notChecked: `${subject.notChecked} If you have deleted a line, a pass does not show that it is unnecessary.`,
     draw: (stage: number, script: Script<V>) =>

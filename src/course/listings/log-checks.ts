@@ -152,6 +152,22 @@ function acrossPartition(model: Model<V>): Model<V> {
   return { ...model, protocol };
 }
 
+/**
+ * Only a third leader can get reports of two ballots for one slot. To keep that search small, each leader reaches just one quorum,
+ * and only in the first slot. Its followers learn nothing.
+ */
+function inRing(model: Model<V>): Model<V> {
+  const arrives = (from: NodeId, effect: Effect<V>): boolean => {
+    if (effect.kind !== "send") return true;
+    const { kind, slot } = effect.message as Message;
+    if (kind === "heartbeat") return false;
+    if (kind === "accept" && slot !== 0) return effect.to === from;
+    return !["prepare", "accept"].includes(kind) || effect.to === from || effect.to === (from + 1) % 3;
+  };
+  const protocol = withEffects(model.protocol, (effect, from) => (arrives(from, effect) ? [effect] : []));
+  return { ...model, protocol };
+}
+
 /** Gets a payment applied with the first acceptors, and then elects another leader with the last ones. */
 function splitQuorums(habits: LogHabits): ScriptedRun | string {
   for (const n of sizes) {
@@ -240,6 +256,12 @@ export function multiPaxosChecks(Listed: ProcessClass): Checks {
     name: "five nodes, two payments in flight, and a takeover in which only Andheri gets both leaders' requests",
     model: acrossPartition(underBandra(habits, Class, 5, [...inFlight, leads(dadar)])),
   });
+  const threeLeaders = (Class: ProcessClass): Stage<V> => ({
+    name: "three nodes, three payments, and three leaders who compete for the first slot",
+    model: inRing(
+      underBandra(habits, Class, 3, [...inFlight, leads(kurla), pays(habits, kurla, 90), leads(andheri)]),
+    ),
+  });
   const stages = (Class: ProcessClass): readonly Stage<V>[] => [
     {
       name: "three nodes, and two leaders with a payment each",
@@ -261,6 +283,7 @@ export function multiPaxosChecks(Listed: ProcessClass): Checks {
       model: withSteps(habits, modelOf(habits, Class, 5, rivals(habits, [0, 1, 2, 0]))),
       runs: 500,
     },
+    ...(habits.isChosenBy(3, [bandra, kurla]) ? [threeLeaders(Class)] : []),
   ];
   return checksWith(habits, stages, underNewLeader);
 }

@@ -383,6 +383,13 @@ export function durablePaxosChecks(Listed: ProcessClass): Checks {
       model: randomModelOf(habits, Class, 3, 3),
       runs: 500,
     },
+    {
+      name: "three nodes, three ballots of one proposer, and two crashes of that node",
+      model: {
+        ...modelOf(habits, Class, 3, [asks(0, "drains"), asks(0, "drains"), asks(0, "pumps")]),
+        crashes: { most: 2, nodes: [0] },
+      },
+    },
   ];
   return checksWith(habits, stages, "lesson 02's proof", 1);
 }

@@ -11,7 +11,10 @@ import {
   unchanged,
   type ClientRequest,
   type Model,
+  type Property,
 } from "../../protocols/core/index.ts";
+import { judgesCalls, linearizability, requestsAndDecisions } from "../../protocols/properties/index.ts";
+import { isRecord } from "../../text/index.ts";
 
 /** The type of the operations in a server's `ClientCall` messages. */
 type OperationIn<Server extends ProtocolTypes> =
@@ -62,6 +65,33 @@ export interface ClientPlan {
 /** Returns null if the protocol was not created by {@link withClients}. */
 export function clientPlanOf(protocol: object): ClientPlan | null {
   return "clientPlan" in protocol ? (protocol.clientPlan as ClientPlan) : null;
+}
+
+/** Whether a node's next request has to wait for a decision. A request to a server, such as an operator's, is no call. */
+export const awaitsAnswer = (
+  { protocol, requestOrder }: { readonly protocol: object; readonly requestOrder?: string },
+  node: NodeId,
+): boolean => requestOrder === "one at a time" && node >= (clientPlanOf(protocol)?.servers ?? 0);
+
+/** Hides the requests to the servers of {@link withClients} from `linearizability`, which takes every node for a client. */
+export function withServerRequests<V extends ProtocolTypes>(model: Model<V>): Model<V> {
+  // The model has not been validated yet.
+  const { protocol, requests, properties } = Object(model) as Model<V>;
+  const { servers = 0 } = clientPlanOf(Object(protocol) as object) ?? {};
+  if (servers === 0 || !Array.isArray(requests) || !Array.isArray(properties)) return model;
+  if (!requests.some((request?: ClientRequest<V>) => request && request.node < servers)) return model;
+  const forClients = (property: Property<V>): Property<V> => {
+    if (!isRecord(property) || !judgesCalls(property) || property.judges?.lens !== requestsAndDecisions)
+      return property;
+    const observe: Property<V>["observe"] = (memory, node, event) =>
+      node < servers ? memory : property.observe(memory, node, event);
+    const { history, judged, judges } = linearizability<V, unknown, unknown, unknown>(
+      property.judges.specification,
+      (node, event) => (node < servers ? null : requestsAndDecisions(node, event)),
+    );
+    return { ...property, observe, history, judged, judges } as Property<V>;
+  };
+  return { ...model, properties: properties.map(forClients) };
 }
 
 /**

@@ -5,6 +5,7 @@ import {
   type ProtocolTypes,
   type Model,
 } from "../../protocols/core/index.ts";
+import { withServerRequests } from "./clients.ts";
 import { findCoverageGaps, findUnboundedGrowth, type GrowthCache } from "./engine/diagnosis.ts";
 import { createCore, defaultMemory, limitWarning } from "./engine/limits.ts";
 import { maxAnalysedPairs } from "./engine/live-message-analysis.ts";
@@ -36,6 +37,7 @@ import { Fallback } from "./fallback.ts";
 import { guarded, type GuardedModel } from "./guards.ts";
 import { unlessInterrupted } from "./interruption.ts";
 import { LivenessExplorer } from "./liveness/liveness-explorer.ts";
+import { OrderRefinement } from "./orders.ts";
 import { outcomeAfter } from "./reference/semantics.ts";
 import type { Explorer, Limits, Report, StateSource, Violation, RecordedCalls } from "./report.ts";
 import { requireValid } from "./validate.ts";
@@ -66,8 +68,16 @@ export function explorer<V extends ProtocolTypes>(
       "`eventually` of the model has changed since the search was saved; start a new search.",
     );
   }
-  if (asksEventually) return new LivenessExplorer(model, limits, new SafetyExplorer(model, limits));
-  return withFallback(model, limits, () => new SafetyExplorer(model, limits, saved), saved !== undefined);
+  const begin = (merged: Model<V>, resumed: SavedSearch | undefined): Explorer<V> =>
+    asksEventually
+      ? new LivenessExplorer(merged, limits, new SafetyExplorer(merged, limits))
+      : withFallback(
+          merged,
+          limits,
+          () => new SafetyExplorer(merged, limits, resumed),
+          resumed !== undefined,
+        );
+  return new OrderRefinement(model, begin, saved);
 }
 
 /** Backs a search that takes speculative steps with one that does not. */
@@ -81,7 +91,7 @@ export const withFallback = <V extends ProtocolTypes>(
 
 /** Explores a model until all states have been visited, a property is violated or a limit is reached. */
 export function explore<V extends ProtocolTypes>(model: Model<V>, limits: Limits = {}): Report<V> {
-  const search = explorer(model, limits);
+  const search = explorer(withServerRequests(model), limits);
   while (search.advance(10_000));
   return search.report();
 }

@@ -10,9 +10,6 @@ type PlainSearch<V extends ProtocolTypes> = Explorer<V> & { assumptionsSoFar(): 
 /** How many states to expand in search of a run that needs an assumption. If that settles nothing, the assumption stays. */
 const maxStatesForAssumptions = 2 ** 18;
 
-/** A step that sleeps forever looks like a suspended process, so the retries are limited. */
-const maxRetries = 3;
-
 const withoutSpeculation = (problem: string): string =>
   `The model's code ${problem} when the checker tried repeated and reordered messages, so the exact search started again, alone and with all messages.`;
 
@@ -21,7 +18,6 @@ const withoutSpeculation = (problem: string): string =>
  * depends on the clock or needs an assumption, a search that takes no such steps decides instead.
  */
 export class Fallback<V extends ProtocolTypes> implements Explorer<V> {
-  readonly #speculative: () => Explorer<V>;
   readonly #plain: () => PlainSearch<V>;
   readonly #isResumed: boolean;
   #current: Explorer<V>;
@@ -30,32 +26,24 @@ export class Fallback<V extends ProtocolTypes> implements Explorer<V> {
   #hasSpeculated: boolean;
   #hasFallenBack = false;
   #warning: string | undefined;
-  #retries = 0;
   /** Replaces the assumptions of a finished search that has taken speculative steps. */
   #assumptions: readonly string[] | undefined;
 
   /** @param isResumed whether the search continues a saved one, which may have taken speculative steps. */
   constructor(speculative: () => Explorer<V>, plain: () => PlainSearch<V>, isResumed: boolean) {
     this.#hasSpeculated = this.#isResumed = isResumed;
-    this.#speculative = speculative;
     this.#plain = plain;
-    this.#current = this.#begin();
-  }
-
-  /** Resuming a saved search repeats its analysis at once. */
-  #begin(): Explorer<V> {
     try {
-      return this.#speculative();
+      // Resuming a saved search repeats its analysis at once.
+      this.#current = speculative();
     } catch (error) {
-      return this.#after(error);
+      this.#current = this.#after(error);
     }
   }
 
   #after(error: unknown): Explorer<V> {
     if (!(error instanceof AbandonedSpeculation)) throw error;
-    return error.wasSuspended && this.#retries++ < maxRetries
-      ? this.#begin()
-      : this.#fallBack("took too much time or memory");
+    return this.#fallBack("took too much time or memory");
   }
 
   #fallBack(problem: string): Explorer<V> {

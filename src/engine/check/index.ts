@@ -56,7 +56,9 @@ export {
   type ClientState,
   type ClientsOptions,
   type WithClients,
+  awaitsAnswer,
   clientPlanOf,
+  withServerRequests,
   type ClientPlan,
 } from "./clients.ts";
 export {
@@ -70,7 +72,9 @@ export {
   whileWatched,
   dependsOnTime,
   WatchedClock,
+  watchReading,
   watchSurroundings,
+  unlistedUse,
 } from "./surroundings.ts";
 export { pacesIn, exactPace } from "./time/clocks.ts";
 export { unlessInterrupted, checkpoint, interruptWhen, Interruption } from "./interruption.ts";
@@ -92,4 +96,11 @@ export {
 } from "./step-limits.ts";
 export { shapeProblem } from "./step.ts";
 export { exactSymmetry } from "./engine/premises.ts";
+export {
+  allowedGlobals,
+  allowedModules,
+  globalsBeyondAllowed,
+  membersBeyond,
+  type Members,
+} from "./allowed.ts";
 export { AbandonedSpeculation, guardSpeculation } from "./speculation.ts";

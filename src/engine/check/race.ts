@@ -5,6 +5,7 @@ import { exactSymmetry } from "./engine/premises.ts";
 import type { SavedSearch } from "./engine/saved-format.ts";
 import { explorer, SafetyExplorer, withFallback } from "./explorer.ts";
 import { interruptWhen } from "./interruption.ts";
+import { OrderRefinement } from "./orders.ts";
 import { Inconclusive, LimitReached } from "./reduced/clouds.ts";
 import { ReducedSearch } from "./reduced/reduced-search.ts";
 import { withWitnesses, type Explorer, type Limits, type Report, type RecordedCalls } from "./report.ts";
@@ -59,7 +60,9 @@ export function racingExplorer<V extends ProtocolTypes>(
   ].every((part) => part === undefined);
   if (!isReducible) return explorer(model, limits);
   requireValid(model, limits);
-  return withFallback(model, limits, () => new Race(model, limits, needsShortest));
+  return new OrderRefinement(model, (merged) =>
+    withFallback(merged, limits, () => new Race(merged, limits, needsShortest)),
+  );
 }
 
 /** Runs the exact and the reduced search in turns, until one has a verdict or the exact one reaches a limit. */

@@ -8,12 +8,9 @@ export type SpeculationGuard = <T>(work: () => T) => T;
 /** The work was terminated or not begun, so the search that it belongs to must be discarded. */
 export class AbandonedSpeculation extends Error {
   override readonly name = "AbandonedSpeculation";
-  /** Whether the process was only suspended, so that the same work may be tried again. */
-  readonly wasSuspended: boolean;
 
-  constructor(wasSuspended = false) {
+  constructor() {
     super("A speculative step exceeded a limit.");
-    this.wasSuspended = wasSuspended;
   }
 }
 

@@ -89,6 +89,7 @@ export function guardedProtocol<V extends ProtocolTypes>(original: Protocol<V>, 
   const sizes = new SizeGuard();
   return {
     name: protocol.name,
+    ...("clientPlan" in protocol && { clientPlan: protocol.clientPlan }),
     initial: (self) => protocol.initial(self),
     step(state, input, context) {
       const call = { node: context.self, state, input };

@@ -9,6 +9,7 @@ import {
   type Transition,
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
+import { allowedGlobals, membersBeyond } from "./allowed.ts";
 import { workMeter } from "./work-meter.ts";
 
 /**
@@ -32,32 +33,34 @@ const background = "starts asynchronous work";
 const variables = "reads environment variables";
 const localeDependence = "formats a time using the system's locale or time zone";
 
-/** The wrapped functions by their path from the global object. */
+/** The impurity of whatever is not in allowed.ts, unless a more precise one is known. */
+export const unlistedUse = "uses something that may depend on more than its arguments";
+
+/** The impure functions that models often call, by their path from the global object. */
 const impurePaths: readonly (readonly [path: string, keys: readonly string[], impurity: string])[] = [
   ["Math", ["random"], randomness],
   ["crypto", ["getRandomValues", "randomUUID"], randomness],
   ["Date", ["now"], clock],
+  ["Temporal", ["Now"], clock],
   ["performance", ["now"], clock],
   ["process", ["hrtime", "uptime", "cpuUsage", "memoryUsage"], clock],
   ["process.hrtime", ["bigint"], clock],
-  [
-    "Temporal.Now",
-    ["instant", "plainDateISO", "plainDateTimeISO", "plainTimeISO", "zonedDateTimeISO"],
-    clock,
-  ],
   ["process", ["env"], variables],
   ["Intl.DateTimeFormat.prototype", ["format", "formatToParts"], localeDependence],
   ["", ["setTimeout", "setInterval", "setImmediate", "queueMicrotask", "fetch"], background],
 ];
 
 function impureFunctions(): readonly ImpureFunction[] {
-  const named = impurePaths.flatMap(([path, keys, impurity]) => {
-    const owner = at(path);
+  const unlisted = Object.entries(allowedGlobals).map(
+    ([name, members]) => [name, membersBeyond(members, at(name) ?? {}), unlistedUse] as const,
+  );
+  const named = [...unlisted, ...impurePaths].flatMap(([path, keys, impurity]) => {
+    const owner = keys.length === 0 ? null : at(path);
     if (owner === null) return [];
     return keys.map((key) => ({ owner, key, impurity, name: path === "" ? key : `${path}.${key}` }));
   });
   return [
-    ...named,
+    ...new Map(named.map((one) => [one.name, one])).values(),
     { owner: globalThis, key: "Date", impurity: clock, name: "new Date()", withoutArguments: true },
   ];
 }
@@ -228,12 +231,31 @@ function print(printer: () => unknown, self: unknown, given: unknown[]): unknown
   }
 }
 
+function noteImpurity(impurity: string, name: string): void {
+  if (!isInPureCall) return;
+  if (found === null || (found.startsWith(unlistedUse) && impurity !== unlistedUse))
+    found = `${impurity} (${name})`;
+}
+
+/** Records from now on that a global is read. Its value stays the same object, and is not loaded earlier than it would be. */
+export function watchReading(name: string): void {
+  const original = Object.getOwnPropertyDescriptor(globalThis, name)!;
+  let read = original.get?.bind(globalThis) ?? ((): unknown => original.value);
+  Object.defineProperty(globalThis, name, {
+    configurable: true,
+    get: (): unknown => (noteImpurity(unlistedUse, name), read()),
+    set(value: unknown) {
+      read = () => value;
+    },
+  });
+}
+
 function watch({ owner, key, impurity, name, withoutArguments = false }: ImpureFunction): () => void {
   const holder = holderOf(owner, key);
   const descriptor = holder && Object.getOwnPropertyDescriptor(holder, key);
   if (!holder || descriptor?.configurable !== true) return () => undefined;
   const note = (given: readonly unknown[]): void => {
-    if (isInPureCall && !(withoutArguments && given.length > 0)) found ??= `${impurity} (${name})`;
+    if (!(withoutArguments && given.length > 0)) noteImpurity(impurity, name);
   };
   const watched = (original: unknown): unknown =>
     typeof original !== "function"

@@ -141,8 +141,6 @@ export class World implements Environment<ProtocolTypes> {
       onStep: options.onStep,
       environment: this,
       referee: this.#referee,
-      // The branching search has no twins, so a failure that it finds has to be replayed with sorted collections.
-      order: "sorted",
       choose: (choices) => (this.#isScripted ? choices[0]! : this.random.pick(choices)),
     });
   }

@@ -1,7 +1,6 @@
 import {
   forServers,
   RunTwins,
-  type OrderPolicy,
   formatData,
   type Context,
   type Duration,
@@ -72,8 +71,6 @@ export interface ClusterOptions<V extends ProtocolTypes> {
   readonly environment: Environment<V>;
   readonly referee?: Referee<V> | undefined;
   readonly choose?: Context["choose"];
-  /** What to make of a class that depends on the order of a collection. */
-  readonly order?: OrderPolicy | undefined;
 }
 
 /** The state of a run at one moment, so that the run can later be reported as if it had ended there. */
@@ -109,8 +106,8 @@ export class SimulatedCluster<V extends ProtocolTypes> {
   #nextMessage = 0;
 
   constructor(options: ClusterOptions<V>) {
-    const { names, clockRates, choose, order = "any order" } = options;
-    const [protocol, twins] = [forServers(options.protocol, names.length), new RunTwins(order)];
+    const { names, clockRates, choose } = options;
+    const [protocol, twins] = [forServers(options.protocol, names.length), new RunTwins()];
     this.#options = options;
     const keepsStates = (options.stepInvariants?.length ?? 0) > 0;
     this.hosts = names.map(

@@ -25,7 +25,7 @@ export type NodeCode<V extends ProtocolTypes> = Pick<Protocol<V>, "initial" | "s
 export function isolated<V extends ProtocolTypes>(
   protocol: Protocol<V>,
   keepsStates = false,
-  twins = new RunTwins("any order"),
+  twins = new RunTwins(),
 ): NodeCode<V> {
   return isKnownPure(protocol) ? protocol : new IsolatedNode(protocol, keepsStates, twins);
 }

@@ -102,7 +102,6 @@ export class Simulation<V extends ProtocolTypes> implements Environment<V> {
       onStep: setup.onStep,
       environment: this,
       referee: setup.referee,
-      order: setup.network?.ordering === "fifo" ? "fifo" : "any order",
       choose: (options) => (choices ??= createRandom(setup.seed, "choices")).pick(options),
     });
     this.#scheduleReader = new ScheduleReader(setup.schedule ?? [], this.#names.length);

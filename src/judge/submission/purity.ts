@@ -1,6 +1,9 @@
 // Runs in the submission's realm.
+import { allowedGlobals, globalsBeyondAllowed, membersBeyond } from "../../engine/check/index.ts";
+
 const reason = "results may depend only on the arguments";
 
+/** These explain their absence. `Date` and `Buffer` are among them although the checker allows them, as not every sandbox could. */
 const absentFunctions = [
   "Date",
   "eval",
@@ -19,18 +22,8 @@ const consoleMethods =
     " ",
   );
 
-/** Globals that are removed because they give access to shared memory, compilation or the garbage collector. */
-const removed = [
-  "Atomics",
-  "FinalizationRegistry",
-  "ShadowRealm",
-  "SharedArrayBuffer",
-  "WeakRef",
-  "WebAssembly",
-] as const;
-
 /**
- * Removes everything from a realm that a pure step does not need. Clocks, random numbers and timers throw an error that
+ * Removes everything from a realm that is not on the list of what a step may use. Clocks, random numbers and timers throw an error that
  * explains why they are unavailable.
  *
  * This only guards against honest mistakes. Deliberate attacks are stopped by the sandbox around the realm.
@@ -39,7 +32,15 @@ export function purify(realm: typeof globalThis): void {
   const set = (target: object, name: string, value: unknown): void => {
     Object.defineProperty(target, name, { value, writable: true, configurable: true });
   };
-  for (const name of removed) Reflect.deleteProperty(realm, name);
+  for (const name of globalsBeyondAllowed(realm)) Reflect.deleteProperty(realm, name);
+  for (const [name, members] of Object.entries(allowedGlobals)) {
+    const owner = Object(Reflect.get(realm, name)) as object;
+    for (const key of membersBeyond(members, owner)) {
+      const refuse = forbiddenFunction(`${name}.${key}`);
+      if (typeof Reflect.get(owner, key) === "function") set(owner, key, refuse);
+      else Object.defineProperty(owner, key, { get: refuse, configurable: true });
+    }
+  }
   for (const name of absentFunctions) set(realm, name, forbiddenFunction(name));
   for (const made of [() => 0, async () => 0, function* () {}, async function* () {}]) {
     set(
@@ -50,9 +51,6 @@ export function purify(realm: typeof globalThis): void {
   }
   set(realm, "Function", Object.assign(forbiddenFunction("Function"), { prototype: Function.prototype }));
   set(realm.Date, "now", forbiddenFunction("Date.now"));
-  set(realm.Math, "random", forbiddenFunction("Math.random"));
-  // DateTimeFormat gives access to the current time.
-  if ("Intl" in realm) set(realm.Intl, "DateTimeFormat", forbiddenFunction("Intl.DateTimeFormat"));
   for (const name of absentObjects) {
     Object.defineProperty(realm, name, { get: forbiddenFunction(name), configurable: true });
   }

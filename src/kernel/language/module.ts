@@ -18,6 +18,7 @@ import { unresolvedUses } from "./walk.ts";
 
 export { compile, defaultOptions } from "./compile.ts";
 export { legacyDecorators, usesLegacyDecorators } from "./decorators.ts";
+export { withoutPrivateNames } from "./private-names.ts";
 export { CellSyntaxError } from "./position.ts";
 
 export interface SourceFile extends Linking {

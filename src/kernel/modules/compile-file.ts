@@ -23,6 +23,12 @@ export function compileFile(source: string, url: string): string {
   }
 }
 
+/** Makes the `#` members of classes ordinary ones. A false match, as in a comment, costs only the time to load the parser. */
+export const exposePrivateNames = (source: string, lang: "ts" | "js"): string =>
+  /\.\s*#[\p{ID_Start}$_]/u.test(source)
+    ? lazyRequire("language/module").withoutPrivateNames(source, lang)
+    : source;
+
 /** Appends an inline source map for debuggers. Code that went through two compilation steps gets none. */
 export function withInlineSourceMap({ code, maps }: Compiled, url: string): string {
   const [map] = maps.length === 1 ? maps : [];

@@ -226,15 +226,13 @@ export type {
 } from "./sheet.ts";
 export {
   forServers,
-  keepingOrder,
+  MergedOrders,
   Process,
   protocolOf,
   RunTwins,
   Twin,
   TwinError,
-  type BeyondData,
   type Comparison,
-  type OrderPolicy,
   type ProcessTypes,
   type Program,
 } from "./process/index.ts";

@@ -75,7 +75,7 @@ export interface Context {
   readonly now: Time;
   /** Resolves the calls of {@link choose}. The simulator, model checker or cluster supplies it. */
   readonly choose?: Chooser | undefined;
-  /** Supplied by a host that compares the step of a class with an instance that is never copied. @internal */
+  /** Supplied by a host that takes the step of a class in its own way, such as beside an instance that is never copied. @internal */
   readonly twins?: Twins | undefined;
 }
 

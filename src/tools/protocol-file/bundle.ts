@@ -1,9 +1,11 @@
 // Bundles a user's code for a browser, which has no packages to import from.
 import { isBuiltin } from "node:module";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { createContext, type Context, type CreateContextOptions } from "node:vm";
 import { build, type BuildOptions, type Plugin } from "esbuild";
+import { exposePrivateNames } from "../../kernel/modules/index.ts";
 import { decodeText, fileLimits, licenceComment, readBytesSync } from "../../platform/files/index.ts";
+import { isUsersFile } from "./import.ts";
 
 interface Bundle {
   /** One ES module. */
@@ -48,10 +50,11 @@ const resolvePaxoslab: Plugin = {
 const decodeSources: Plugin = {
   name: "decode-sources",
   setup(builder) {
-    builder.onLoad({ filter: /\.m?ts$/i }, ({ path }) => ({
-      contents: decodeText(readBytesSync(path, fileLimits.source)).text,
-      loader: "ts",
-    }));
+    builder.onLoad({ filter: /\.m?ts$/i }, ({ path }) => {
+      const { text } = decodeText(readBytesSync(path, fileLimits.source));
+      const contents = isUsersFile(pathToFileURL(path).href) ? exposePrivateNames(text, "ts") : text;
+      return { contents, loader: "ts" };
+    });
   },
 };
 

@@ -1,4 +1,10 @@
-import { type Model, partOfModel, requireNothingElse, unknownKeysIn } from "../../engine/check/index.ts";
+import {
+  type Model,
+  partOfModel,
+  requireNothingElse,
+  unknownKeysIn,
+  withServerRequests,
+} from "../../engine/check/index.ts";
 import {
   type Protocol,
   type ProtocolTypes,
@@ -79,7 +85,7 @@ export function modelIn(module: Exported, path: string): FileModel {
 
 /** The commands wrap a protocol, after which the engine can no longer compare a class's number of nodes with the model's. */
 function sized(parts: object): Model<ProtocolTypes> {
-  const model = parts as Model<ProtocolTypes>;
+  const model = withServerRequests(parts as Model<ProtocolTypes>);
   const protocol = forServers(model.protocol, namesOf(model).length);
   return protocol === model.protocol ? model : { ...model, protocol };
 }

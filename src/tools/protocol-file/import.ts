@@ -3,7 +3,7 @@ import { registerHooks, setSourceMapsSupport } from "node:module";
 import { extname, isAbsolute, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL, fileURLToPath } from "node:url";
-import { compileFile } from "../../kernel/modules/index.ts";
+import { compileFile, exposePrivateNames } from "../../kernel/modules/index.ts";
 import {
   notFoundMessage,
   decodeText,
@@ -96,7 +96,7 @@ let isLoaderInstalled = false;
 
 /**
  * Loads what Node cannot load without help: TypeScript that has to be compiled, files in UTF-16, as Windows PowerShell
- * saves them, and extensions in upper case.
+ * saves them, and extensions in upper case. It also exposes `#` fields, which a search could otherwise not copy.
  */
 function installLoader(): void {
   if (isLoaderInstalled) return;
@@ -106,20 +106,22 @@ function installLoader(): void {
       const ending = isUsersFile(url) ? extname(fileURLToPath(url)) : "";
       const format = formats[ending.toLowerCase()];
       if (format === undefined) return nextLoad(url, context);
-      const { text, encoding } = decodeText(readBytesSync(fileURLToPath(url), fileLimits.source));
+      const { text: written, encoding } = decodeText(readBytesSync(fileURLToPath(url), fileLimits.source));
+      const text = exposePrivateNames(written, format === "module" ? "js" : "ts");
       if (format === "module-typescript" && notErasable.test(text)) {
         // Compiling moves the code, and errors are located by their stack traces.
         setSourceMapsSupport(true);
         return { format: "module", source: compileFile(text, url), shortCircuit: true };
       }
       const isUsual = ending in formats && !encoding.startsWith("utf-16");
-      return isUsual ? nextLoad(url, context) : { format, source: text, shortCircuit: true };
+      if (!isUsual) return { format, source: text, shortCircuit: true };
+      return text === written ? nextLoad(url, context) : { ...nextLoad(url, context), source: text };
     },
   });
 }
 
 /** Whether a module is the user's own code. Installed packages and this program's modules, which are stateless, are not. */
-const isUsersFile = (url: string): boolean =>
+export const isUsersFile = (url: string): boolean =>
   url.startsWith("file:") && !url.includes("/node_modules/") && !isOwn(url);
 
 /** The timeout for loading a file, in milliseconds. A slower file is probably waiting forever. */

@@ -111,7 +111,7 @@ function callReplyServers(
   return {
     protocol: withExternalClients(protocol, servers),
     count: servers,
-    commands: requests!.map(({ request }) => request),
+    commands: requests!.filter(({ node }) => node >= servers).map(({ request }) => request),
     specification,
     operationOf: (command) => command,
     resultOf: (result) => result,

@@ -4,3 +4,4 @@ export { limitOutput } from "./output.ts";
 export { guardThisProcess, listenToGuard, ranOutOfMemory } from "./process.ts";
 export { overrunText, recordedProtocol } from "./recorded-protocol.ts";
 export { pollIntervalMs, StepRecord, type Overrun } from "./step-record.ts";
+export { watchThisThread } from "./surroundings.ts";

@@ -20,6 +20,7 @@ export function recordedProtocol(
 ): Protocol<ProtocolTypes> {
   return {
     name: protocol.name,
+    ...("clientPlan" in protocol && { clientPlan: protocol.clientPlan }),
     ...(protocol.phrases && { phrases: protocol.phrases }),
     initial: (self) => record.during(`Node ${self} failed: \`initial\``, () => protocol.initial(self)),
     step(state, input, context) {

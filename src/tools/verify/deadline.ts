@@ -12,12 +12,6 @@ export function stopCondition({ seconds = Infinity, signal, shouldStop }: Deadli
   return () => performance.now() >= end || signal?.aborted === true || shouldStop?.() === true;
 }
 
-/** The processor time of this process in seconds, or null in a browser. */
-export const processorSeconds = (): number | null =>
-  typeof process === "undefined" || typeof process.cpuUsage !== "function"
-    ? null
-    : process.cpuUsage().user / 1e6;
-
 /** The time limit, in seconds, of each optional analysis that follows a search, so that it hardly delays a known verdict. */
 export const followUpSeconds = 2;
 

@@ -129,7 +129,7 @@ export { StormActivity } from "./storm-activity.ts";
 export { replayedResult } from "./replayed.ts";
 export { stagedResult, verifyInStages, type Stage, type StagedResult } from "./stages.ts";
 export { verdictHtml } from "./display.ts";
-export { TimeLimitError, withTimeLimit } from "./time-limit.ts";
+export { patience, TimeLimitError, withTimeLimit } from "./time-limit.ts";
 export { withModelTimeLimit, withWatchdog } from "./step-watchdog.ts";
 export { actorOf } from "./moves.ts";
 export { simulate } from "./watched-simulation.ts";

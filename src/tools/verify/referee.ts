@@ -8,6 +8,7 @@ import {
   type ProtocolTypes,
   type Transition,
 } from "../../protocols/core/index.ts";
+import { awaitsAnswer } from "../../engine/check/index.ts";
 import type { ModelReferee } from "../../engine/rounds/index.ts";
 import type { Referee } from "../../engine/sim/index.ts";
 
@@ -48,7 +49,8 @@ export function modelReferee(model: Model<ProtocolTypes>): ModelReferee {
       }
       const { requestsLeft, awaited } = referee.allowance;
       if (index !== null) {
-        const waits = awaited && { awaited: [...awaited, node].sort((a, b) => a - b) };
+        const waits = awaited &&
+          awaitsAnswer(model, node) && { awaited: [...awaited, node].sort((a, b) => a - b) };
         referee.allowance = {
           ...referee.allowance,
           requestsLeft: requestsLeft.toSpliced(index, 1),

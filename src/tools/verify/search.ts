@@ -1,17 +1,9 @@
 // Runs a search in time slices, so that it can report progress and be cancelled.
-import {
-  type Limits,
-  type Report,
-  AbandonedSpeculation,
-  guardSpeculation,
-  interruptWhen,
-  stepLimits,
-} from "../../engine/check/index.ts";
+import { type Limits, type Report, interruptWhen } from "../../engine/check/index.ts";
 import type { ProtocolTypes } from "../../protocols/core/index.ts";
 import { stopCondition } from "./deadline.ts";
 import type { Progress } from "./effort.ts";
 import { unwatched, type Watch } from "./step-watchdog.ts";
-import { TimeLimitError, withTimeLimit } from "./time-limit.ts";
 import { slice, yieldToEventLoop } from "./walk.ts";
 
 /** The limits of a search, and the means to observe or stop it. */
@@ -75,16 +67,14 @@ export async function search<Found extends Effort>(
     ...(help && { help }),
     shouldStop,
   };
-  const exploration = guarded(options, () => watch(() => begin(limits)));
+  const exploration = watch(() => begin(limits));
   const initial = exploration.report();
   const { states: before, warning } = initial;
   if (warning !== undefined) onProgress?.({ ...progressOf(initial, elapsed(), before), warning });
   const shouldInterrupt = exploration.willBeSaved === true ? (): boolean => false : shouldStop;
   for (let batch = 4, canContinue = true; canContinue;) {
     const since = performance.now();
-    canContinue = interruptWhen(shouldInterrupt, () =>
-      guarded(options, () => watch(() => exploration.advance(batch))),
-    );
+    canContinue = interruptWhen(shouldInterrupt, () => watch(() => exploration.advance(batch)));
     const took = performance.now() - since;
     batch = Math.max(1, Math.round(batch * Math.min(batch < 200 ? 8 : 2, slice / Math.max(took, 1))));
     const progress = progressOf(exploration.report(), elapsed(), before);
@@ -93,25 +83,6 @@ export async function search<Found extends Effort>(
     if (canContinue && meanwhile(progress, took)) break;
   }
   return { report: exploration.report(), seconds: elapsed(), before };
-}
-
-/** Puts a time limit on speculative steps, which leaves part of `seconds` for a search without them. */
-function guarded<T>(
-  { seconds = Infinity, stepSeconds = stepLimits.seconds }: SearchOptions,
-  advance: () => T,
-): T {
-  const remove = guardSpeculation((work) => {
-    try {
-      return withTimeLimit(Math.min(stepSeconds, Math.max(1, seconds / 2)), work);
-    } catch (error) {
-      throw error instanceof TimeLimitError ? new AbandonedSpeculation(error.wasSuspended) : error;
-    }
-  });
-  try {
-    return advance();
-  } finally {
-    remove();
-  }
 }
 
 function progressOf(

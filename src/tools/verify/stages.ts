@@ -138,8 +138,9 @@ function findingOf<V extends ProtocolTypes>(
     };
   if (runs === undefined && isOutOfWork(result))
     return doubt(
-      `The search reached its limit on work after ${statesOf(report)}, as it would on any machine. ` +
-        (report.growth ??
+      `The search reached its limit on work after ${statesOf(report)}. ` +
+        (report.warning ??
+          report.growth ??
           "Look for a counter or a list that can grow without bound, or make the model smaller."),
     );
   if (outcome.kind !== (runs === undefined ? "held" : "bound reached")) return doubt(headline(result));

@@ -1,5 +1,7 @@
 // Reports a step that never returns, for a check that has no other thread to watch it.
 import {
+  AbandonedSpeculation,
+  guardSpeculation,
   interruptWhen,
   ModelFault,
   neverEnds,
@@ -13,7 +15,7 @@ import {
 } from "../../engine/check/index.ts";
 import { formatValue } from "../../protocols/core/index.ts";
 import { formatCount, truncate } from "../../text/index.ts";
-import { now, TimeLimitError, withTimeLimit } from "./time-limit.ts";
+import { now, patience, TimeLimitError, withTimeLimit } from "./time-limit.ts";
 
 /**
  * Runs a synchronous part of a check. It must enclose every call of the model's code.
@@ -28,25 +30,41 @@ export const unwatched: Watch = (work) => work();
  * part of the check, which normally takes milliseconds. If it ends a part that was merely slow, the check starts again with a
  * longer one, so that the verdict does not depend on the machine.
  *
+ * @param speculationSeconds the user's limit on a piece of speculative work, after which a search does without it on any machine.
  * @throws ModelFault if a call of the model's code does not return.
  */
-export async function withWatchdog<T>(stepSeconds: number, check: (watch: Watch) => Promise<T>): Promise<T> {
+export async function withWatchdog<T>(
+  stepSeconds: number,
+  check: (watch: Watch) => Promise<T>,
+  speculationSeconds = Infinity,
+): Promise<T> {
   if (stepSeconds === Infinity) return check(unwatched);
   for (let attempt = 0; ; attempt++) {
-    const margin = (stepSeconds / 2) * 4 ** attempt;
-    const start = now();
+    const [factor, start] = [patience(attempt), now()];
     try {
-      // The final checks of a search take longer the longer it has run.
-      return await check((work, seconds = 0) =>
-        withModelTimeLimit(seconds + stepSeconds + margin + (now() - start) / 4_000, work),
-      );
+      return await check((work, seconds = 0) => {
+        // The final checks of a search take longer the longer it has run.
+        const limit = factor * (seconds + 1.5 * stepSeconds) + (now() - start) / 4_000;
+        const remove = guardSpeculation((piece) => {
+          const isUsersLimit = speculationSeconds <= factor * stepSeconds;
+          try {
+            return withTimeLimit(Math.min(speculationSeconds, factor * stepSeconds), piece);
+          } catch (error) {
+            const isEndless = error instanceof TimeLimitError && (isUsersLimit || error.exceeds(stepSeconds));
+            throw isEndless ? new AbandonedSpeculation() : error;
+          }
+        });
+        try {
+          return withModelTimeLimit(limit, work);
+        } finally {
+          remove();
+        }
+      });
     } catch (error) {
       if (!(error instanceof TimeLimitError)) throw error;
-      const { call, endedAt, wasSuspended } = error;
-      // A step that sleeps forever looks like a suspended process, so that excuse counts only twice.
-      if (call === null || (wasSuspended && attempt < 2) || endedAt - call.since < 1000 * stepSeconds)
-        continue;
-      throw new ModelFault(endlessCallText(call, formatCount(stepSeconds, "second")));
+      const { call } = error;
+      if (call !== null && error.exceeds(stepSeconds, call.since))
+        throw new ModelFault(endlessCallText(call, formatCount(stepSeconds, "second")));
     }
   }
 }

@@ -14,6 +14,7 @@ import {
   interruptWhen,
   requireKeys,
   stepLimits,
+  withServerRequests,
   withWorkMeter,
   WorkMeter,
 } from "../../engine/check/index.ts";
@@ -116,8 +117,11 @@ export async function verify<V extends ProtocolTypes>(
   const start = performance.now();
   // A check that starts again gets only the time that is left.
   const secondsLeft = (): number => seconds - (performance.now() - start) / 1000;
-  return withWatchdog(stepSeconds, async (watch) =>
-    searchModel(model, { ...options, seconds: secondsLeft() }, watch),
+  return withWatchdog(
+    stepSeconds,
+    async (watch) => searchModel(withServerRequests(model), { ...options, seconds: secondsLeft() }, watch),
+    // This leaves part of the time for a search without speculation.
+    Math.max(1, seconds / 2),
   );
 }
 
@@ -223,7 +227,7 @@ export async function walk<V extends ProtocolTypes>(
   options: WalkOptions<V> = {},
 ): Promise<VerificationResult<V>> {
   const { stepSeconds = stepLimits.seconds, ...others } = options;
-  return withWatchdog(stepSeconds, async (watch) => walkModel(model, others, watch));
+  return withWatchdog(stepSeconds, async (watch) => walkModel(withServerRequests(model), others, watch));
 }
 
 async function walkModel<V extends ProtocolTypes>(

@@ -12,7 +12,7 @@ import { findHost } from "../../figures/index.ts";
 import type { ProtocolTypes } from "../../protocols/core/index.ts";
 import { formatCount } from "../../text/index.ts";
 import { endlessCallText } from "./step-watchdog.ts";
-import { now, TimeLimitError, withTimeLimit } from "./time-limit.ts";
+import { now, patience, TimeLimitError, withTimeLimit } from "./time-limit.ts";
 
 /**
  * Runs a protocol in virtual time, with the given network, requests and faults. The same setup always produces the
@@ -31,13 +31,12 @@ import { now, TimeLimitError, withTimeLimit } from "./time-limit.ts";
  * });
  */
 export function simulate<V extends ProtocolTypes>(setup: Setup<V>): Run<V> {
-  // The limit may also end a process that was only suspended. The run then starts again, which nobody must notice.
+  // The limit may also end a process that was only suspended or starved. The run then starts again, which nobody must notice.
   const mayRestart = canRepeat(setup) && setup.observer === undefined && setup.onStep === undefined;
   if (!mayRestart || findHost().name === "terminal") return simulateUnwatched(setup);
   for (let attempt = 0; ; attempt++) {
     try {
-      // A step that sleeps forever looks like a suspended process, so that excuse counts only twice.
-      return simulateInParts(setup, watching(attempt < 2));
+      return simulateInParts(setup, watching(patience(attempt) * (partSeconds + stepLimits.seconds)));
     } catch (error) {
       if (!(error instanceof TimeLimitError)) throw error;
     }
@@ -51,7 +50,7 @@ const partSeconds = 0.25;
 const debugging = Symbol.for("paxoslab.debugging");
 
 const watching =
-  (excusesSuspension: boolean): Driver =>
+  (limitOnPart: number): Driver =>
   (advance, runningStep) => {
     const part = (): boolean => {
       const end = now() + 1000 * partSeconds;
@@ -59,9 +58,9 @@ const watching =
     };
     try {
       for (let hasEnded = false; !hasEnded;)
-        hasEnded = debugging in globalThis ? part() : withTimeLimit(partSeconds + stepLimits.seconds, part);
+        hasEnded = debugging in globalThis ? part() : withTimeLimit(limitOnPart, part);
     } catch (error) {
-      if (!(error instanceof TimeLimitError) || (error.wasSuspended && excusesSuspension)) throw error;
+      if (!(error instanceof TimeLimitError) || !error.exceeds(stepLimits.seconds)) throw error;
       const [step, limit] = [runningStep(), formatCount(stepLimits.seconds, "second")];
       throw new ModelFault(
         step === undefined

@@ -27,6 +27,21 @@ test.each([
     [majority, "Math.ceil(this.n / 2)"],
     "4 acceptors, where 2 votes and 2 promises",
   ],
+  [
+    "03",
+    "a proposer relies on its own promise in place of a write",
+    [
+      "P: this.save();",
+      "",
+      "  onPrepare(",
+      `onPromise(promise: any, from: NodeId) {
+        const isLast = this.reports.size === this.quorum - 1;
+        if (from === this.id || this.reports.has(this.id) || !isLast) super.onPromise(promise, from);
+      }
+      onPrepare(`,
+    ],
+    "crashes",
+  ],
   ["02", "a quorum has at most six nodes", [majority, `Math.min(6, ${majority})`], "12 acceptors"],
   [
     "08",

@@ -59,18 +59,14 @@ test("verify ends a speculative step that never returns, and still notices impur
   expect(explore(once(() => 1)).ended).toBe("exhausted");
 });
 
-test.each([
-  [1, "left out"],
-  [Infinity, "kept"],
-])("after the process has been suspended %d times, dead messages are %s", (times, deadMessages) => {
-  let left = times;
+test("a search whose speculative work is abandoned keeps all messages", () => {
+  expect(explore(once(() => 1))).toMatchObject({ ended: "exhausted", deadMessages: "left out" });
   onTestFinished(
-    guardSpeculation((work) => {
-      if (left-- > 0) throw new AbandonedSpeculation(true);
-      return work();
+    guardSpeculation(() => {
+      throw new AbandonedSpeculation();
     }),
   );
-  expect(explore(once(() => 1))).toMatchObject({ ended: "exhausted", deadMessages });
+  expect(explore(once(() => 1))).toMatchObject({ ended: "exhausted", deadMessages: "kept" });
 });
 
 test("withTimeLimit passes on results and errors", () => {

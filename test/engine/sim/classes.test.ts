@@ -29,7 +29,7 @@ class Queue extends Process<Queue> {
     for (const item of this.waiting) this.send(0, "item", { item });
   }
   onItem({ item }: { item: number }) {
-    this.decide(item > 0 && "item");
+    this.decide(item);
   }
   onTellAll({ reads }: { reads?: boolean }) {
     this.send(0, "items", { items: [...this.waiting], reads: reads ?? false });
@@ -46,27 +46,18 @@ class Queue extends Process<Queue> {
 }
 
 test.each([
-  ["fill tellEach", ["item", "item"]],
   ["fill tellAll", [2]],
   ["fill pick pick pick", [true, true, true]],
-])("the order of a Set is no error in the run `%s`", (steps, decisions) => {
+  ["fill first", [2]],
+  ["fill tellFirst", [2]],
+  ["fill crash restart first", [2]],
+])("a Set keeps its order in the run `%s`", (steps, decisions) => {
   expect(decisionsOf(Queue, steps)).toEqual(decisions);
 });
 
-test.each(["fill first", "fill tellFirst", "fill crash restart first"])(
-  "it is one in the run `%s`",
-  (steps) => {
-    expect(() => decisionsOf(Queue, steps)).toThrow(
-      /order in which .* it decides 2, but on a copy it decides 1/,
-    );
-  },
-);
-
-test("on a fifo link, the order of a step's messages matters too", () => {
+test("on a fifo link, a step's messages arrive in the order of the Set", () => {
   const network = { ...reliableNetwork, ordering: "fifo" };
-  expect(() => decisionsOf(Queue, "fill tellEach", { network })).toThrow(
-    'it next sends {"kind":"item","item":2}',
-  );
+  expect(decisionsOf(Queue, "fill tellEach", { network })).toEqual([2, 1]);
 });
 
 test("a constructor runs at every start, and only then", () => {

@@ -16,6 +16,7 @@ const classics: Record<string, string[]> = {
   "03-failures": [],
   "05-multi-paxos": [
     "the lowest report wins",
+    "the longest report wins",
     "a follower compares only the rounds",
     "a deposed leader keeps its role",
     "an old vote counts",

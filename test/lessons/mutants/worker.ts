@@ -1,6 +1,5 @@
 // Runs the modules that checker.ts writes. They import `verifyInStages` or a harness from here, which supplies the seed and keeps the result.
 import { parentPort } from "node:worker_threads";
-import { withOrderIfNeeded } from "../../../src/course/listings/harness.ts";
 import * as listings from "../../../src/course/listings/index.ts";
 import { headline, verifyInStages as original, type Stage } from "../../../src/tools/verify/index.ts";
 import { ModelFault } from "../../../src/engine/check/index.ts";
@@ -33,7 +32,7 @@ const checking = (harness: listings.Harness): Pick<listings.Harness, "check"> =>
       // The trials do not depend on the seed either.
       const isTried =
         options.only === "exhaustive" && [quorums, ...steps].some((trial) => typeof trial() !== "string");
-      if (!isTried) return withOrderIfNeeded(Class, async (adapt) => verifyInStages(stages(adapt(Class))));
+      if (!isTried) return verifyInStages(stages(Class));
     }
     const result = await harness.check(Class);
     finding = { verdict: result.verdict, detail: headline(result.results.at(-1)!) };

@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { withClients, type Model } from "../../../src/engine/check/index.ts";
 import { Process, protocolOf, type ProtocolTypes } from "../../../src/protocols/core/index.ts";
+import { linearizability, register } from "../../../src/protocols/properties/index.ts";
 import { headline, verify, walk } from "../../../src/tools/verify/index.ts";
 
 function modelOf(Class: new (around: never) => object, requests = ["change", "report"], more = {}) {
@@ -116,6 +117,41 @@ class Forwards extends Process<Forwards> {
   }
 }
 
+test("the order in which a collection was filled is part of the state", async () => {
+  class Smallest extends Forwards {
+    override onReport() {
+      this.decide([...this.waiting][0] === 1);
+    }
+  }
+  expect((await verify(modelOf(Forwards))).outcome.kind).toBe("violated");
+  expect(headline(await verify(modelOf(Smallest)))).toMatch(/^Held: .* within these bounds\.$/);
+});
+
+test("requests to a server are no calls, and do not wait for an answer", async () => {
+  class Register extends Process<Register> {
+    value = 0;
+    onCall({ sequence }: { sequence: number }, client: number) {
+      this.send(client, "reply", { sequence, result: this.value < 2 ? 0 : 1 });
+    }
+    onCompact() {
+      this.value++;
+    }
+  }
+  const served = withClients(protocolOf(Register, 1), {
+    servers: 1,
+    clients: { A: [{ kind: "read" }] },
+  });
+  const compact = { node: 0, request: { kind: "compact" } };
+  const after = async (...more: object[]) =>
+    verify({
+      ...served,
+      requests: [...served.requests, ...more],
+      properties: [linearizability(register(0))],
+    } as never);
+  expect(headline(await after(compact))).toMatch(/^Held/);
+  expect(headline(await after(compact, compact))).toMatch(/^Violated: linearizability/);
+});
+
 describe("is refused:", () => {
   test.each([
     [Constant, /it decides true, but on a copy it decides false.*`sameData`/],
@@ -123,20 +159,7 @@ describe("is refused:", () => {
     [Secret, /it decides true, but on a copy it decides false/],
     [Promised, /after its handler has returned, the field `count`/],
     [Throws, /it does not, but on a copy it throws TypeError.*#leader/],
-    [Forwards, /order in which .*"items":\[2,1\].* violates "never decides true"/],
   ])("%o", (Class, message) => expect(verify(modelOf(Class))).rejects.toThrow(message));
-
-  test("a counterexample that only sorting makes possible", async () => {
-    class Smallest extends Forwards {
-      override onReport() {
-        this.decide([...this.waiting][0] === 1);
-      }
-    }
-    await expect(verify(modelOf(Smallest))).rejects.toMatchObject({
-      name: "ModelFault",
-      message: expect.stringContaining("it decides false, but on a copy it decides true"),
-    });
-  });
 
   test("hidden state, also where no proof is attempted", async () => {
     await expect(walk(modelOf(Secret), { walks: 1 })).rejects.toThrow("behaves differently");
@@ -211,15 +234,6 @@ describe("the first line says what was only sampled:", () => {
     ).toContain(
       "assuming that the class behaves the same when its fields are copied (checked on a sample only)",
     );
-  });
-
-  test("an order that shows in a message without doing harm", async () => {
-    class Harmless extends Forwards {
-      override onItems({ items }: { items: number[] }) {
-        this.decide(items.length);
-      }
-    }
-    expect(await firstLine(Harmless)).toMatch(/^Held: .*assuming that the order .* the message "items"/);
   });
 
   test("a private field", async () => {

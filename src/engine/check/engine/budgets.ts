@@ -7,6 +7,7 @@ import {
   type StartCrash,
   type SystemState,
 } from "../../../protocols/core/index.ts";
+import { awaitsAnswer } from "../clients.ts";
 
 /** An enabled request: its event id, and the budget after it. */
 interface Submission {
@@ -30,6 +31,8 @@ export class Budgets<V extends ProtocolTypes> {
   readonly #events: readonly number[];
   readonly #keepsOrder: boolean;
   readonly #awaitsAnswers: boolean;
+  /** For each request, whether its node then owes an answer. */
+  readonly #isCall: readonly boolean[];
   readonly #ids = new Map<string, number>();
   readonly #budgets: Budget[] = [];
   readonly #submissions: (readonly Submission[] | null)[] = [];
@@ -46,11 +49,12 @@ export class Budgets<V extends ProtocolTypes> {
 
   /** @param events the event id of each request. */
   constructor(
-    model: Pick<Model<V>, "requests" | "requestOrder" | "network" | "crashes">,
+    model: Pick<Model<V>, "protocol" | "requests" | "requestOrder" | "network" | "crashes">,
     events: readonly number[],
   ) {
     this.#requests = model.requests ?? [];
     this.#awaitsAnswers = model.requestOrder === "one at a time";
+    this.#isCall = this.#requests.map(({ node }) => awaitsAnswer(model, node));
     this.#keepsOrder = model.requestOrder === "listed" || this.#awaitsAnswers;
     this.#events = events;
     this.#id({ requests: [...this.#requests.keys()], faults: faultsOf(model), awaited: [] });
@@ -192,7 +196,7 @@ export class Budgets<V extends ProtocolTypes> {
       const after = this.#id({
         requests: requests.toSpliced(index, 1),
         faults,
-        awaited: this.#awaitsAnswers ? [...awaited, asked].sort((a, b) => a - b) : awaited,
+        awaited: this.#isCall[position]! ? [...awaited, asked].sort((a, b) => a - b) : awaited,
       });
       return [{ event: this.#events[position]!, after }];
     });

@@ -30,6 +30,8 @@ export interface SavedSearch {
   readonly seesMessages?: true;
   /** The reductions that the search has abandoned. @internal */
   readonly without?: readonly Reduction[];
+  /** The places in which the collections of a class keep their order. @internal */
+  readonly orders?: readonly string[];
   /** If it is missing, the analysis was `uncounted`. @internal */
   readonly analysis?: Analysis;
   /** Digests of the transition labels and of the states outside the constraint. Earlier versions did not save them. @internal */

@@ -22,6 +22,7 @@ import {
   nextStartCrashes,
   type StartCrash,
 } from "../../../protocols/core/index.ts";
+import { awaitsAnswer } from "../clients.ts";
 import { brokenInitially, brokenInvariant, observeAll, type Broken } from "../observe.ts";
 import { pacesIn } from "../time/clocks.ts";
 import { at, timeAfter, timeAtStart } from "./time.ts";
@@ -178,7 +179,10 @@ function applyUntimed<V extends ProtocolTypes>(
       const requestsLeft = state.requestsLeft.filter((_, position) => position !== index);
       const left = { ...state, requestsLeft };
       const { awaited } = state;
-      const asked = awaited ? { ...left, awaited: [...awaited, node].sort((a, b) => a - b) } : left;
+      const asked =
+        awaited && awaitsAnswer(model, node)
+          ? { ...left, awaited: [...awaited, node].sort((a, b) => a - b) }
+          : left;
       return step(model, asked, node, { kind: "request", request }, action);
     }
     case "crash":

@@ -1,17 +1,13 @@
 // A twin cannot be copied, but the second opinion continues from one state in several ways. So each state that a twin returns
 // remembers the steps that led to it, and a new twin repeats them when the first has moved on.
 import {
-  sameData,
   Twin,
-  type BeyondData,
   type Comparison,
   type Context,
   type Input,
-  type Model,
   type Program,
   type ProtocolTypes,
   type Transition,
-  type TwinError,
   type Twins,
 } from "../../../protocols/core/index.ts";
 import { formatList } from "../../../text/index.ts";
@@ -29,7 +25,7 @@ interface History {
 
 interface Position {
   readonly history: History | null;
-  readonly beyondData: BeyondData;
+  readonly beyondData: string;
   /** Until it takes its next step. */
   twin: Twin | undefined;
 }
@@ -39,20 +35,10 @@ export class BranchingTwins implements Twins {
   /** The steps that have been compared, and those that have been repeated to rebuild a twin. */
   steps = 0;
   repeats = 0;
-  /** The first step since this was cleared in which the twin and the pure step differed in the order of an array. */
-  permutation: TwinError | null = null;
-  readonly #order: "fifo" | "any order";
   readonly #positions = new WeakMap<object, Position>();
-  readonly #savedAsInserted = new WeakMap<object, Fields>();
   readonly #constants = new Map<object, number>();
   readonly #twins: Twin[] = [];
   readonly #programs = new Set<Program>();
-  /** Where sorting has been seen to make a difference that no run has shown to matter. */
-  readonly sortedPlaces = new Set<string>();
-
-  constructor({ network }: Pick<Model<V>, "network">) {
-    this.#order = network?.kind === "fifo" ? "fifo" : "any order";
-  }
 
   /** @throws TwinError */
   step(program: Program, state: Fields, input: Input<V>, context: Context): Transition<V> {
@@ -61,16 +47,7 @@ export class BranchingTwins implements Twins {
     const from = input.kind === "start" ? undefined : this.#positions.get(state);
     const earlier = from?.history ?? null;
     const twin = this.#take(program, state, from);
-    const ownInput =
-      input.kind === "start" ? { ...input, persisted: this.asInserted(input.persisted) } : input;
-    const { plain, permutation, taken } = twin.compare(state, input, context, {
-      order: this.#order,
-      ownInput,
-    });
-    if (permutation !== null) this.sortedPlaces.add(permutation.sortedPlace!);
-    this.permutation ??= permutation;
-    for (const [value, inserted] of twin.savedAsInserted)
-      this.#savedAsInserted.set(value as object, inserted);
+    const { plain, taken } = twin.compare(state, input, context);
     const beyondData = twin.beyondData(this.#constants);
     const history = { taken, earlier, origin: earlier?.origin ?? state };
     const next = { ...(plain.state as Fields) };
@@ -80,7 +57,7 @@ export class BranchingTwins implements Twins {
 
   /**
    * Lets `work` take steps in which the pure function changes nothing, all from the same state and on the same twin.
-   * Returns false if `work` does, or if the twin has changed or has saved an unsorted collection.
+   * Returns false if `work` does, or if the twin has changed.
    */
   passing(work: (twins: Twins) => boolean): boolean {
     const used = new Map<Position | undefined, Twin>();
@@ -90,14 +67,12 @@ export class BranchingTwins implements Twins {
         this.repeats += 2;
         const from = this.#positions.get(state);
         const twin = used.get(from) ?? used.set(from, this.#take(program, state, from)).get(from)!;
-        const effects = twin.pass(state, input, context);
-        isStill &&= twin.savedAsInserted.size === 0;
-        return { state, effects };
+        return { state, effects: twin.pass(state, input, context) };
       },
     });
     for (const [from, twin] of used) {
       const isUnchanged = twin.isStill();
-      isStill &&= hasPassed && isUnchanged && sameData(twin.beyondData(this.#constants), from?.beyondData);
+      isStill &&= hasPassed && isUnchanged && twin.beyondData(this.#constants) === from?.beyondData;
       if (isStill) from!.twin = twin;
     }
     return isStill && hasPassed;
@@ -118,13 +93,8 @@ export class BranchingTwins implements Twins {
   }
 
   /** What distinguishes this state from an equal one, or undefined if it is not one that a twin has returned. */
-  beyondData(state: unknown): BeyondData | undefined {
+  beyondData(state: unknown): string | undefined {
     return this.#positions.get(state as object)?.beyondData;
-  }
-
-  /** A disk that a twin has written, with its collections in the order of insertion. */
-  asInserted(disk: unknown): unknown {
-    return this.#savedAsInserted.get(disk as object) ?? disk;
   }
 
   /** Call this once pending promises have settled. @throws TwinError if a twin has gone on after its step. */
@@ -135,11 +105,8 @@ export class BranchingTwins implements Twins {
   /** What the twins could try only on a sample of runs, as clauses that follow "assuming that". */
   get assumptions(): readonly string[] {
     const hidden = [...new Set([...this.#programs].flatMap(({ privateFields }) => privateFields))];
-    return [
-      ...(hidden.length === 0 ? [] : [`no step changes ${formatList(hidden)}, which a search cannot see`]),
-      ...[...this.sortedPlaces].map(
-        (place) => `the order in which a Set or a Map was filled, which shows in ${place}, does not matter`,
-      ),
-    ].map((clause) => `${clause} (checked on a sample only)`);
+    return hidden.length === 0
+      ? []
+      : [`no step changes ${formatList(hidden)}, which a search cannot see (checked on a sample only)`];
   }
 }

@@ -1,14 +1,11 @@
 // Random runs can miss a rare step of a class. This file therefore leads a twin of each node from its start through all the steps that
 // the search has recorded for it, once for each version of a state that a twin can tell from the others.
 import {
-  dataKey,
   eachOutcome,
   sameData,
   TwinError,
-  type BeyondData,
   type Context,
   type Twins,
-  type Input,
   type Model,
   type NodeId,
   type ProtocolTypes,
@@ -24,14 +21,9 @@ type Step<V extends ProtocolTypes> = RecordedCalls<V>["steps"][number];
 /** Rebuilding a twin repeats only its handlers, which costs about this much of a step that is compared. */
 const costOfRepeat = 0.1;
 
-/** The most orders of insertion in which to try one state, since a collection of five entries has 120. */
-const maxOrders = 3;
-
 export class ClassSteps<V extends ProtocolTypes> {
   /** The steps whose state is all the class's own, so that the twin has left nothing in them to try. */
   readonly covered = new Set<Step<V>>();
-  /** Whether sorting has changed what a step does. The way to that step may be one that no run takes, so this is not an error. */
-  suspectsOrder = false;
   readonly #model: Model<V>;
   readonly #calls: RecordedCalls<V>;
   readonly #twins: BranchingTwins;
@@ -64,32 +56,20 @@ export class ClassSteps<V extends ProtocolTypes> {
   #explore(node: NodeId, steps: readonly Step<V>[], isSpent: () => boolean): void {
     const starts = steps.filter(({ input }) => input.kind === "start");
     const from = Map.groupBy(steps, ({ state, input }): unknown => (input.kind === "start" ? starts : state));
-    const restarts = Map.groupBy(starts, ({ input }) => dataKey(diskOf(input)));
-    const disks = new Set<string>();
     const initial = this.#model.protocol.initial(node);
-    const queue = starts.map((step) => ({ state: initial, steps: [step], disk: diskOf(step.input) }));
-    const versions = new Map<unknown, BeyondData[]>();
-    for (const { state, steps: next, disk } of queue) {
+    const queue = starts.map((step) => ({ state: initial, steps: [step] }));
+    const versions = new Map<unknown, Set<string>>();
+    for (const { state, steps: next } of queue) {
       for (const step of this.#afterIdleSteps(state, next)) {
         checkpoint();
         if (isSpent()) return void (this.#isComplete = false);
-        const input = step.input.kind === "start" ? { ...step.input, persisted: disk } : step.input;
-        for (const [outcome, result] of this.#outcomesOf(step, state, input).entries()) {
+        for (const [outcome, result] of this.#outcomesOf(step, state).entries()) {
           const after = this.#calls.outcomesOf!(step)[outcome]!.state;
           const version = this.#twins.beyondData(result.state);
           if (version !== undefined) this.covered.add(step);
-          const known = versions.get(after) ?? versions.set(after, []).get(after)!;
-          if (addVersion(known, version))
-            queue.push({ state: result.state, steps: from.get(after) ?? [], disk: null });
-          for (const effect of result.effects) {
-            if (effect.kind !== "persist" || this.#twins.asInserted(effect.value) === effect.value) continue;
-            if (disks.size === disks.add(dataKey(this.#twins.asInserted(effect.value))).size) continue;
-            queue.push({
-              state: initial,
-              steps: restarts.get(dataKey(effect.value)) ?? [],
-              disk: effect.value,
-            });
-          }
+          const known = versions.get(after) ?? versions.set(after, new Set()).get(after)!;
+          if (known.size < known.add(version ?? "").size)
+            queue.push({ state: result.state, steps: from.get(after) ?? [] });
         }
       }
     }
@@ -105,7 +85,7 @@ export class ClassSteps<V extends ProtocolTypes> {
       return changing;
     }
     // One of them may have left hidden state for another.
-    idle.reduce((before, step) => this.#outcomesOf(step, before, step.input)[0]?.state ?? before, state);
+    idle.reduce((before, step) => this.#outcomesOf(step, before)[0]?.state ?? before, state);
     return steps;
   }
 
@@ -126,8 +106,8 @@ export class ClassSteps<V extends ProtocolTypes> {
     }
   }
 
-  #outcomesOf(step: Step<V>, state: V["state"], input: Input<V>) {
-    const [{ protocol }, twins, { node: self, now }] = [this.#model, this.#twins, step];
+  #outcomesOf(step: Step<V>, state: V["state"]) {
+    const [{ protocol }, twins, { node: self, now, input }] = [this.#model, this.#twins, step];
     this.#tried.add(step);
     try {
       return callPurely(
@@ -136,26 +116,11 @@ export class ClassSteps<V extends ProtocolTypes> {
       ).answer;
     } catch (error) {
       if (!(error instanceof TwinError)) throw error;
-      if (error.sortedPlace === null)
-        throw stepFault(protocol, step, "is not deterministic", error.message, error);
-      twins.sortedPlaces.add(error.sortedPlace);
-      this.suspectsOrder = true;
-      return [];
+      throw stepFault(protocol, step, "is not deterministic", error.message, error);
     }
   }
-}
-
-/** Returns whether this version of a state is to be explored. */
-function addVersion(known: BeyondData[], version: BeyondData = { sharing: "", order: "" }): boolean {
-  const alike = known.filter(({ sharing }) => sharing === version.sharing);
-  const isNew = alike.length < maxOrders && alike.every(({ order }) => order !== version.order);
-  if (isNew) known.push(version);
-  return isNew;
 }
 
 const refuseToChoose = (): never => {
   throw new RangeError("A step that chooses is compared on its own.");
 };
-
-const diskOf = <V extends ProtocolTypes>(input: Input<V>): V["persisted"] | null =>
-  input.kind === "start" ? input.persisted : null;

@@ -19,8 +19,8 @@ import { PlainRuns } from "./plain-runs.ts";
 /** The calls that each repetition of the search's work may make: some for any model, and more for each call of the search. */
 const budget = { min: 20_000, perCall: 1.5, max: 400_000 };
 
-/** The steps of random runs for a class whose order is under suspicion, and for one about which nothing has been proved. */
-const stepsFor = { suspicion: 10_000, noProof: 300 };
+/** The steps of random runs for a class about which nothing has been proved. */
+const stepsWithoutProof = 300;
 
 const overruled =
   "The search had missed this violation, and one of the random runs that check its verdict found it; there may be a shorter counterexample. " +
@@ -32,7 +32,7 @@ export class SecondOpinion<V extends ProtocolTypes> {
 
   constructor(model: Model<V>) {
     this.#model = model;
-    this.#twins = new BranchingTwins(model);
+    this.#twins = new BranchingTwins();
   }
 
   /**
@@ -47,7 +47,6 @@ export class SecondOpinion<V extends ProtocolTypes> {
     runs.play();
     const classSteps = new ClassSteps(model, calls, twins);
     const isClassComplete = runs.violation !== null || classSteps.takeAll(this.#classNodes(), limit);
-    if (classSteps.suspectsOrder) runs.play(stepsFor.suspicion);
     const { violation } = runs;
     if (violation !== null) return { ...report, ended: "violation", violation, gaps: [], warning: overruled };
     const originals = new Originals(model, calls, limit);
@@ -70,7 +69,7 @@ export class SecondOpinion<V extends ProtocolTypes> {
   onClasses(): void {
     if (this.#classNodes().length === 0) return;
     const unjudged = { ...this.#model, properties: [], invariants: [], stepInvariants: [], eventually: [] };
-    new PlainRuns(unjudged, { generated: 0, handlerCalls: 0 }, this.#twins).play(stepsFor.noProof);
+    new PlainRuns(unjudged, { generated: 0, handlerCalls: 0 }, this.#twins).play(stepsWithoutProof);
   }
 
   /** Call this once pending promises have settled. @throws TwinError if a class has gone on after its step. */

@@ -9,7 +9,6 @@ import {
   type Script,
   type ScriptAction,
   type SystemState,
-  type TwinError,
 } from "../../../protocols/core/index.ts";
 import { without } from "../engine/premises.ts";
 import { checkpoint } from "../interruption.ts";
@@ -24,7 +23,7 @@ import {
 import { apply, initialOutcome, type Outcome } from "../reference/semantics.ts";
 import { at, nextMoment } from "../reference/time.ts";
 import type { Report, Violation } from "../report.ts";
-import { ModelFault, StepFault } from "../step-fault.ts";
+import { StepFault } from "../step-fault.ts";
 import { muted } from "../surroundings.ts";
 import { boundsIn, pacesOf } from "../time/clocks.ts";
 import type { BranchingTwins } from "./branching-twins.ts";
@@ -34,8 +33,6 @@ import { comparedModel } from "./compared-model.ts";
 interface Point<V extends ProtocolTypes> {
   readonly state: SystemState<V>;
   readonly last?: { readonly action: ScriptAction<V>; readonly from: Point<V> };
-  /** The first step of the run in which a class has put an array in another order than the search did. */
-  readonly permutation?: TwinError | null;
 }
 
 /**
@@ -114,7 +111,6 @@ export class PlainRuns<V extends ProtocolTypes> {
   #start(): Point<V> | null {
     const model = this.#model;
     const paces = model.time && this.#random.pick(pacesOf(namesOf(model).length, boundsIn(model.time)));
-    this.#twins.permutation = null;
     let point = this.#judged(initialOutcome(model, paces));
     for (const action of model.startAfter ?? [])
       point &&= this.#judged(apply(model, point.state, action), { action, from: point });
@@ -135,7 +131,6 @@ export class PlainRuns<V extends ProtocolTypes> {
     const keys = actions.map((action) => this.#keyOf(state, action));
     const rarity = (key: number): number => (1 + (tries.get(key) ?? 0)) ** -2;
     const index = this.#weightedIndex(keys.map((key) => rarity(key) + rarity(mix(key, memories))));
-    this.#twins.permutation = from.permutation ?? null;
     const { action, outcome } = this.#variantOf(from, actions[index]!);
     const point = isWithin(model, outcome.state) ? this.#judged(outcome, { action, from }) : from;
     const count = (key: number): number => tries.set(key, (tries.get(key) ?? 0) + 1).get(key)!;
@@ -167,20 +162,14 @@ export class PlainRuns<V extends ProtocolTypes> {
 
   /** Evaluates the model's predicates after a step. Returns null if the run must end there. */
   #judged({ state, broken }: Outcome<V>, last?: Point<V>["last"]): Point<V> | null {
-    const [model, { permutation }] = [this.#model, this.#twins];
-    // The search would not have missed this violation but for sorting, and the simulator could not replay it.
-    if (broken !== null && permutation !== null)
-      throw new ModelFault(
-        `${permutation.message} A run in which they are not sorted violates "${broken.property}".`,
-        { cause: permutation },
-      );
+    const model = this.#model;
     if (broken !== null) this.violation = { kind: "always", ...broken, script: scriptOf(last) };
     // Only the comparison with a copy matters, since a finite run decides no `eventually`.
     for (const { holds, whenever } of model.eventually ?? [])
       for (const predicate of [holds, whenever]) predicate?.(state);
     return broken !== null || constraintOf(model)?.holds(state) === false
       ? null
-      : { state, permutation, ...(last && { last }) };
+      : { state, ...(last && { last }) };
   }
 
   #keyOf({ nodes }: SystemState<V>, action: ScriptAction<V>): number {

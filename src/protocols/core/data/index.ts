@@ -20,3 +20,4 @@ export { frozenCopy, hashOf, mix, reversedCopy, sealed, unfrozenCopy } from "./i
 export { classOf, fieldOf, isFrozenCopy, isObject, isPlainObject, typesKey } from "./kinds.ts";
 export { PlainDataError, requirePlainData, undefinedFieldIn } from "./plain.ts";
 export { largestField, sizeOf } from "./size.ts";
+export { hasPrivateFields, maxDepth } from "./kinds.ts";

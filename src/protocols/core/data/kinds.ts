@@ -54,7 +54,7 @@ export function innerValueOf(instance: object): unknown {
 const usesPrivateFields = new WeakMap<object, boolean>();
 
 /** Reflection cannot see a private field, but the source code of a class shows whether it uses one. */
-function hasPrivateFields(instance: object): boolean {
+export function hasPrivateFields(instance: object): boolean {
   return prototypesOf(instance).some((prototype) => {
     if (!usesPrivateFields.has(prototype))
       usesPrivateFields.set(prototype, String(prototype.constructor).includes("this.#"));

@@ -1,35 +1,34 @@
-/**
- * Converts between the fields of an instance and plain data, in which a `Set` or `Map` is an array of its entries. A field is restored
- * with the type of its initial value, unless the data's field `(types)` says otherwise.
- */
+/** Converts the fields of an instance to plain data, in the format of notes.ts. */
 import {
   classOf,
   compareData,
   copyOf,
-  isFrozenCopy,
+  hasPrivateFields,
   isObject,
   isPlainObject,
+  maxDepth,
   sameData,
   typesKey,
 } from "../data/index.ts";
 import { isSparseArray } from "../sparse-array.ts";
-
-export type Fields = Record<string, unknown>;
-
-/** A search needs equal states to look alike, so it stores the entries of a collection sorted. */
-export type Order = "sorted" | "as inserted" | { readonly sortedExcept: string };
-
-type Collection = "Set" | "Map";
-
-/** An entry of `(types)`: the type of the value at a path. The list is stored as JSON, so that no tool takes its numbers for data. */
-type Note = readonly [type: Collection | "data" | "undefined", ...path: (string | number)[]];
+import {
+  collectionIn,
+  isEmptyRecord,
+  isRecordValue,
+  namedKeysOf,
+  placeOf,
+  type Collection,
+  type Conversion,
+  type Fields,
+  type Note,
+} from "./notes.ts";
 
 /**
  * @param initial the fields of a new instance.
  * @param before data with which the result shares whatever is equal, and which it is if everything is. The player and the monitors
  * recognise an ignored input by the identity of the state.
  */
-export function dataOf(fields: Fields, initial: Fields, order: Order, before: Fields = {}): Fields {
+export function dataOf(fields: Fields, initial: Fields, conversion: Conversion, before: Fields = {}): Fields {
   const notes: Note[] = [];
   let data = before;
   for (const name in fields) {
@@ -38,11 +37,8 @@ export function dataOf(fields: Fields, initial: Fields, order: Order, before: Fi
     const old = before[name];
     if (value === old && !isObject(first) && !isObject(value)) continue;
     if (value === undefined || (typeof value === "function" && typeof first === "function")) continue;
-    const type = collectionIn(value, first);
-    if (type !== collectionIn(first, first)) notes.push([type ?? "data", name]);
-    if (type === null ? sameData(value, old) : hasEntries(value as Set<unknown>, old)) continue;
-    const stored = isObject(value) ? flatCopy(value, type, orderOf(name, order), name, notes) : copyOf(value);
-    if (sameData(stored, old)) continue;
+    const stored = new Flattening(name, conversion, notes).field(value, first, old);
+    if (stored === old || sameData(stored, old)) continue;
     if (data === before) data = { ...before };
     data[name] = stored;
   }
@@ -56,9 +52,6 @@ export function dataOf(fields: Fields, initial: Fields, order: Order, before: Fi
   return notes.length === 0 && before[typesKey] === undefined ? data : withNotes(data, notes);
 }
 
-const orderOf = (name: string, order: Order): Order =>
-  typeof order === "string" ? order : order.sortedExcept === name ? "as inserted" : "sorted";
-
 function withNotes(data: Fields, notes: readonly Note[]): Fields {
   // An array has to be reached by its indices before it turns into a collection, so the longest paths come first.
   const sorted = notes.toSorted((a, b) => b.length - a.length || compareData(a, b));
@@ -68,47 +61,147 @@ function withNotes(data: Fields, notes: readonly Note[]): Fields {
   return notes.length === 0 ? others : { ...others, [typesKey]: types };
 }
 
+const circular = new RangeError("The data contains itself.");
+
+/** Copies one field. The path of a note is relative to the value that is being copied, and grows as the copying returns. */
+class Flattening {
+  readonly #name: string;
+  readonly #conversion: Conversion;
+  readonly #notes: Note[];
+
+  constructor(name: string, conversion: Conversion, notes: Note[]) {
+    this.#name = name;
+    this.#conversion = conversion;
+    this.#notes = notes;
+  }
+
+  /** Returns `old` if it is known to be equal. */
+  field(value: unknown, first: unknown, old: unknown): unknown {
+    const since = this.#notes.length;
+    const [type, usual] = [collectionIn(value, first), collectionIn(first, first)];
+    let stored = value;
+    try {
+      if (type !== null) stored = this.#collection(value as object, type, 0, type === usual, old);
+      else if (isEmptyRecord(first) && isRecordValue(value)) stored = this.#dictionary(value, old);
+      // An instance that every new node starts with is not the node's own.
+      else if (value === first && isObject(value) && classOf(value) !== null) return value;
+      else stored = sameData(value, old) ? old : this.#copy(value, 0);
+    } catch (error) {
+      // A search rejects such data.
+      if (error !== circular) throw error;
+      this.#notes.length = since;
+    }
+    if (type === null && usual !== null && !this.#notes.slice(since).some(({ length }) => length === 1))
+      this.#notes.push(["data"]);
+    this.#prefix(since, this.#notes.length, this.#name);
+    return stored;
+  }
+
+  #copy(value: unknown, depth: number): unknown {
+    if (typeof value === "number" && !Number.isFinite(value)) return this.#noted("number", String(value));
+    if (!isObject(value)) return value === 0 ? 0 : value;
+    if (depth > maxDepth) throw circular;
+    if (Array.isArray(value)) return this.#array(value, depth);
+    if (isPlainObject(value)) return isSparseArray(value) ? copyOf(value) : this.#record(value, depth);
+    if (value === this.#conversion.node) return this.#noted("this", null);
+    const type = collectionIn(value, null);
+    if (type !== null) return this.#collection(value, type, depth, false);
+    return isHelper(value)
+      ? this.#noted(`new ${this.#conversion.helpers.register(value)}`, this.#record(value, depth))
+      : value;
+  }
+
+  #array(items: readonly unknown[], depth: number): unknown[] {
+    const copy: unknown[] = [];
+    for (let at = 0; at < items.length; at++) {
+      if (items[at] === undefined) this.#notes.push([at in items ? "undefined" : "hole", at]);
+      copy.push(items[at] === undefined ? null : this.#part(items[at], at, depth));
+    }
+    return copy;
+  }
+
+  #record(record: Fields, depth: number): Fields {
+    const copy = "toString" in record ? {} : (Object.create(null) as Fields);
+    for (const key of Object.keys(record)) {
+      if (record[key] === undefined) continue;
+      // Assigning to this key would set the prototype.
+      if (key === "__proto__")
+        Object.defineProperty(copy, key, { enumerable: true, writable: true, configurable: true });
+      copy[key] = this.#part(record[key], key, depth);
+    }
+    return copy;
+  }
+
+  #dictionary(value: Fields, old: unknown): unknown {
+    const [dictionary, keepsOrder] = this.#read(value, 0);
+    const keys = keepsOrder ? namedKeysOf(dictionary) : [];
+    const sorted = keys.toSorted();
+    const order = orderText(keys.map((key) => sorted.indexOf(key)));
+    if (order !== "") this.#notes.push([`keys${order}`]);
+    return sameData(dictionary, old) ? old : this.#record(dictionary, 0);
+  }
+
+  /** @param isImplied whether the type needs no note. */
+  #collection(value: object, type: Collection, depth: number, isImplied: boolean, old?: unknown): unknown {
+    const [collection, keepsOrder] = this.#read(value as Set<unknown>, depth);
+    let [stored, order] = [old, ""];
+    if (!hasEntries(collection, old)) {
+      const entries = Array.from(collection, (entry) => {
+        const since = this.#notes.length;
+        const copy = entry === undefined ? this.#noted("undefined", null) : this.#copy(entry, depth + 1);
+        return { copy, since, until: this.#notes.length, at: 0 };
+      });
+      stored = entries
+        .toSorted((a, b) => compareEntries(a.copy, b.copy))
+        .map((entry, at) => {
+          this.#prefix(entry.since, entry.until, (entry.at = at));
+          return entry.copy;
+        });
+      if (keepsOrder) order = orderText(entries.map(({ at }) => at));
+    }
+    return isImplied && order === "" ? stored : this.#noted(type + order, stored);
+  }
+
+  /** Reading a collection for a place that keeps its order is a use of that order, so it stays watched. */
+  #read<T extends object>(collection: T, depth: number): readonly [T, keepsOrder: boolean] {
+    const { orders } = this.#conversion;
+    const keepsOrder = orders?.keeps(placeOf(this.#name, depth)) !== false;
+    return [keepsOrder ? collection : orders.unwatched(collection), keepsOrder];
+  }
+
+  #part(value: unknown, key: string | number, depth: number): unknown {
+    const since = this.#notes.length;
+    const copy = this.#copy(value, depth + 1);
+    this.#prefix(since, this.#notes.length, key);
+    return copy;
+  }
+
+  #prefix(since: number, until: number, key: string | number): void {
+    for (let at = since; at < until; at++) this.#notes[at]!.splice(1, 0, key);
+  }
+
+  #noted<T>(type: string, stored: T): T {
+    this.#notes.push([type]);
+    return stored;
+  }
+}
+
+/** The positions of the entries among the sorted ones, or nothing if they are sorted. */
+const orderText = (positions: readonly number[]): string =>
+  positions.every((position, at) => position === at) ? "" : ` ${positions.join()}`;
+
+/** Whether an instance is nothing but its prototype and its visible fields, so that it can be copied. A frozen one is a constant. */
+const isHelper = (instance: object): boolean =>
+  Object.prototype.toString.call(instance) === "[object Object]" &&
+  !Object.isFrozen(instance) &&
+  !hasPrivateFields(instance) &&
+  !Object.values(instance).some((value) => typeof value === "function");
+
 function hasEntries(collection: Set<unknown>, entries: unknown): boolean {
   if (!Array.isArray(entries) || entries.length !== collection.size) return false;
   let at = 0;
   for (const entry of collection) if (!sameData(entry, entries[at++])) return false;
   return true;
-}
-
-/** Assigns a copy of the data to the fields of a new instance. */
-export function restore(fields: Fields, data: Fields): void {
-  const notes = data[typesKey] === undefined ? noNotes : (JSON.parse(data[typesKey] as string) as Note[]);
-  const copy = isFrozenCopy(data) ? thawed : copyOf;
-  for (const name in data) {
-    if (name === typesKey) continue;
-    const initial = fields[name];
-    const value = copy(data[name]);
-    let type: Note[0] | null = collectionIn(initial, initial);
-    for (const [noted, field, ...path] of notes) {
-      if (field !== name) continue;
-      if (path.length === 0) type = noted;
-      else reviveAt(value as Fields, path, noted);
-    }
-    const isCollection = (type === "Set" || type === "Map") && Array.isArray(value);
-    fields[name] = isCollection ? likeInitial(revived(value, type!), initial) : value;
-  }
-  for (const [type, name] of notes) if (type === "undefined") fields[name!] = undefined;
-}
-
-const noNotes: readonly Note[] = [];
-
-/** Like `copyOf`, for a search's state, which is known to be plain data. This is twice as fast, and it is half of the cost of a step. */
-function thawed(data: unknown): unknown {
-  if (!isObject(data)) return data;
-  if (Array.isArray(data)) {
-    const items: unknown[] = [];
-    for (let at = 0; at < data.length; at++) items.push(thawed(data[at]));
-    return items;
-  }
-  if (data["root"] !== undefined && isSparseArray(data)) return data;
-  const record: Fields = {};
-  for (const key in data) record[key] = thawed(data[key]);
-  return record;
 }
 
 /** Whether the data contains an instance of a class that is not copied, and that two nodes would therefore share. */
@@ -120,88 +213,6 @@ export function holdsInstance(data: unknown, seen = new Set<object>()): boolean 
   return (type === null ? Object.values(data) : [...(data as unknown as Iterable<unknown>)]).some((part) =>
     holdsInstance(part, seen),
   );
-}
-
-/** A subclass of `Set` or `Map` counts only where a new instance has one, from which it can be restored. */
-function collectionIn(value: unknown, initial: unknown): Collection | null {
-  if (!isObject(value) || value.constructor === Object || Array.isArray(value)) return null;
-  const name = value.constructor === Map ? "Map" : value.constructor === Set ? "Set" : classOf(value);
-  if (name === "Set" || name === "Map" || name === null) return name;
-  if (!isObject(initial) || Object.getPrototypeOf(initial) !== Object.getPrototypeOf(value)) return null;
-  return value instanceof Map ? "Map" : value instanceof Set ? "Set" : null;
-}
-
-const revived = (entries: unknown, type: Note[0]): object =>
-  type === "Set" ? new Set(entries as unknown[]) : new Map(entries as [unknown, unknown][]);
-
-function reviveAt(root: Fields, path: readonly (string | number)[], type: Note[0]): void {
-  const owner = path.slice(0, -1).reduce((data, key) => data[key] as Fields, root);
-  owner[path.at(-1)!] = revived(owner[path.at(-1)!], type);
-}
-
-/** Gives a collection the subclass of the field's initial value, if that has one. */
-const likeInitial = (collection: object, initial: unknown): object =>
-  initial?.constructor === collection.constructor || !(initial instanceof collection.constructor)
-    ? collection
-    : Object.assign(
-        Object.setPrototypeOf(collection, Object.getPrototypeOf(initial) as object) as object,
-        initial,
-      );
-
-/** A copy of a field in which every collection is an array. The nested ones are added to the notes. */
-function flatCopy(
-  value: object,
-  type: Collection | null,
-  order: Order,
-  name: string,
-  notes: Note[],
-): unknown {
-  const original = type === null ? value : [...(value as Iterable<unknown>)];
-  const copy = copyOf(original);
-  // An instance of a class, or data that contains itself, is not copied. A search rejects both.
-  if (copy === original) return copy;
-  const types = new Map<unknown, Collection>();
-  flatten(copy, order, types);
-  if (type !== null && order === "sorted") (copy as unknown[]).sort(compareEntries);
-  if (types.size > 0) addNotes(copy, [name], types, notes);
-  return copy;
-}
-
-/** Replaces the collections within the data by arrays, whose types it records. */
-function flatten(data: unknown, order: Order, types: Map<unknown, Collection>): void {
-  for (const key of keysIn(data)) {
-    const part = (data as Fields)[key];
-    if (!isObject(part)) continue;
-    const type = collectionIn(part, null);
-    const flat = type === null ? part : [...(part as unknown as Iterable<unknown>)];
-    flatten(flat, order, types);
-    if (type === null) continue;
-    (data as Fields)[key] = order === "sorted" ? (flat as unknown[]).sort(compareEntries) : flat;
-    types.set(flat, type);
-  }
-}
-
-/** @param path leads to the data, and is as it was when this returns. */
-function addNotes(
-  data: unknown,
-  path: (string | number)[],
-  types: Map<unknown, Collection>,
-  notes: Note[],
-): void {
-  if (types.has(data)) notes.push([types.get(data)!, ...path]);
-  for (const key of keysIn(data)) {
-    const part = (data as Fields)[key];
-    if (!isObject(part)) continue;
-    path.push(key);
-    addNotes(part, path, types, notes);
-    path.pop();
-  }
-}
-
-/** The keys under which a copy has parts of its own. */
-function keysIn(data: unknown): Iterable<string | number> {
-  if (Array.isArray(data)) return data.keys();
-  return isObject(data) && isPlainObject(data) && !isSparseArray(data) ? Object.keys(data) : [];
 }
 
 /** `compareData` orders numbers as text, which would put 10 before 9. */

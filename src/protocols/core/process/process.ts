@@ -1,5 +1,5 @@
 import { isRecord } from "../../../text/index.ts";
-import { classOf, copyOf, formatValue, isObject } from "../data/index.ts";
+import { classOf, copyOf, fieldOf, formatValue, isObject } from "../data/index.ts";
 import type { NodeId } from "../nodes.ts";
 import {
   currentContext,
@@ -8,7 +8,10 @@ import {
   type ProtocolTypes,
   type TimerSpan,
 } from "../protocol.ts";
+import { isSparseArray } from "../sparse-array.ts";
 import type { Time } from "../time.ts";
+import { dataOf } from "./fields.ts";
+import { Helpers } from "./helpers.ts";
 import type { FieldsOf, Handlers, Reply, TimerOf } from "./types.ts";
 
 /** What an instance can ask of the step that it is taking. */
@@ -24,7 +27,7 @@ export interface Surroundings {
  * A node, written as a class. Its fields are its state, and its method `onKind(fields, from)` handles the messages, client
  * requests and timers of that kind. `onStart()`, if there is one, runs at every start. Pass the class to {@link protocolOf}.
  *
- * A field holds plain data, with a `Set` or a `Map` wherever you like, and a message holds only plain data.
+ * A field holds plain data, with a `Set`, a `Map` or a helper object wherever you like, and a message holds only plain data.
  * The first type argument is the class itself, from whose handlers the messages get their types.
  *
  * @example
@@ -107,12 +110,24 @@ export abstract class Process<P, Decision = unknown> {
 /** @throws TypeError if the handler would not receive these fields. */
 function messageOf(kind: unknown, fields: unknown): object {
   const message = copyOf({ kind, ...(fields?.constructor === Object ? fields : recordOf(kind, fields)) });
-  if (message.kind === kind) return message;
+  if (message.kind === kind)
+    return hasInfinity(message, 0) ? dataOf(message, {}, { helpers: new Helpers("a message") }) : message;
   throw new TypeError(
     `The message ${formatValue(kind)} cannot be sent with a field called \`kind\`, which selects the handler. ` +
       `Put ${formatValue(fields)} into a field of its own, such as { payload }.`,
   );
 }
+
+/** Plain data has only finite numbers, so such a message is stored like a state. */
+function hasInfinity(data: unknown, depth: number): boolean {
+  if (!isObject(data)) return typeof data === "number" && !Number.isFinite(data);
+  if (depth > maxSearchDepth || isSparseArray(data)) return false;
+  for (const key in data) if (hasInfinity(fieldOf(data, key), depth + 1)) return true;
+  return false;
+}
+
+/** Deep enough for any message that was written by hand, and no trap for one that contains itself. */
+const maxSearchDepth = 8;
 
 /** An instance of a class can be sent if its own fields are all the data that it has. */
 function recordOf(kind: unknown, fields: unknown): object {

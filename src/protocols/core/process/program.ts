@@ -3,24 +3,18 @@ import { isRecord } from "../../../text/index.ts";
 import { copyOf, formatValue, sameData, typesKey } from "../data/index.ts";
 import type { NodeId } from "../nodes.ts";
 import type { Context, Effect, Input, ProtocolTypes, Transition } from "../protocol.ts";
-import { dataOf, holdsInstance, restore, type Fields, type Order } from "./fields.ts";
+import { dataOf, holdsInstance } from "./fields.ts";
+import { Helpers } from "./helpers.ts";
+import type { Conversion, Fields, Orders } from "./notes.ts";
 import { Process, type Surroundings } from "./process.ts";
+import { restore } from "./restore.ts";
 
 type V = ProtocolTypes;
 
-export type ProcessClass = (new (around: never) => object) & { readonly durable?: readonly unknown[] };
-
-const keepsOrder = Symbol("keeps order");
-
-/**
- * A subclass whose states keep collections in the order of insertion. It may depend on that order, but has more states to search.
- * @param field the only one that keeps its order. By default, all do.
- */
-export const keepingOrder = <Class extends ProcessClass>(Class: Class, field?: string): Class =>
-  Object.defineProperties(class extends (Class as ProcessClass) {}, {
-    name: { value: Class.name },
-    [keepsOrder]: { value: field === undefined ? "as inserted" : { sortedExcept: field } },
-  }) as Class;
+export type ProcessClass = (new (around: never) => object) & {
+  readonly durable?: readonly unknown[];
+  readonly helpers?: readonly { readonly name: string; readonly prototype: object }[];
+};
 
 /** A class, with the number of nodes that run it. */
 export class Program {
@@ -28,8 +22,7 @@ export class Program {
   readonly durable: readonly string[];
   /** @throws RangeError if the number is in doubt. */
   readonly size: () => number;
-  /** The order of collections in states and on disks. */
-  readonly order: Order;
+  readonly helpers: Helpers;
   readonly asyncMethods: readonly string[];
   readonly #initial = new Map<NodeId, Fields>();
 
@@ -37,7 +30,7 @@ export class Program {
     this.Class = Class;
     this.durable = (Class.durable ?? []) as readonly string[];
     this.size = size;
-    this.order = (Reflect.get(Class, keepsOrder) as Order | undefined) ?? "sorted";
+    this.helpers = new Helpers(Class.name, Class.helpers);
     this.asyncMethods = prototypesOf(Class).flatMap((prototype) =>
       Object.entries(Object.getOwnPropertyDescriptors(prototype)).flatMap(([name, { value }]) =>
         Object.prototype.toString.call(value) === "[object AsyncFunction]" ? name : [],
@@ -59,35 +52,41 @@ export class Program {
 
   /** The fields of a new instance, which must not be changed. */
   initialFields(self: NodeId): Fields {
-    if (!this.#initial.has(self)) this.#initial.set(self, new Instance(this, beforeStart(self)).fields);
+    if (!this.#initial.has(self)) {
+      const instance = new Instance(this, beforeStart(self));
+      this.#initial.set(self, instance.fields);
+      // This registers the classes of its helper objects.
+      instance.data();
+    }
     return this.#initial.get(self)!;
   }
 
   initial(self: NodeId): Fields {
-    return new Instance(this, beforeStart(self)).data(this.order);
+    return new Instance(this, beforeStart(self)).data();
   }
 
-  step(state: Fields, input: Input<V>, context: Context): Transition<V> {
-    const instance = this.instanceFor(state, input, context);
+  step(state: Fields, input: Input<V>, context: Context, orders?: Orders): Transition<V> {
+    const instance = this.instanceFor(state, input, context, orders);
     const effects = instance.handle(input, context);
-    return { state: instance.data(this.order, state), effects };
+    return { state: instance.data(state), effects };
   }
 
   /** A new instance in this state, which is about to handle this input. */
-  instanceFor(state: Fields, input: Input<V>, context: Context): Instance {
+  instanceFor(state: Fields, input: Input<V>, context: Context, orders?: Orders): Instance {
     const isStart = input.kind === "start";
     // Only at a start is the constructor part of the step, with its effects and its reading of the clock.
-    const instance = new Instance(this, isStart ? context : beforeStart(context.self));
+    const instance = new Instance(this, isStart ? context : beforeStart(context.self), orders);
     if (isStart) {
       // A wrapper may start a node in a state of its own.
       const initial = this.initial(context.self);
       const isGiven = ([name, value]: [string, unknown]): boolean =>
         name === typesKey || !(sameData(value, initial[name]) || holdsInstance(initial[name]));
-      restore(instance.fields, Object.fromEntries(Object.entries(state).filter(isGiven)));
-      restore(instance.fields, (input.persisted ?? {}) as Fields);
+      restore(instance.fields, Object.fromEntries(Object.entries(state).filter(isGiven)), instance);
+      restore(instance.fields, (input.persisted ?? {}) as Fields, instance);
     } else {
       instance.effects.length = 0;
-      restore(instance.fields, state);
+      this.initialFields(context.self);
+      restore(instance.fields, state, instance);
     }
     return instance;
   }
@@ -104,17 +103,17 @@ const asyncError = (Class: ProcessClass, method: string): TypeError =>
 
 const beforeStart = (self: NodeId): Context => ({ self, now: 0, choose: (options) => options[0]! });
 
-export class Instance implements Surroundings {
+export class Instance implements Surroundings, Conversion {
   readonly fields: Fields;
   context: Context;
   /** The effects that no step has returned yet. */
   effects: Effect<V>[] = [];
-  /** Called with what each `save` writes, and with the same data in the order of insertion. */
-  onSave: ((value: Fields, inserted: Fields) => void) | undefined;
+  readonly orders: Orders | undefined;
   readonly #program: Program;
 
-  constructor(program: Program, context: Context) {
+  constructor(program: Program, context: Context, orders?: Orders) {
     this.#program = program;
+    this.orders = orders;
     this.context = context;
     this.fields = new program.Class(this as never) as Fields;
     // The rest of an async method would run when the step is over, and no host waits for that.
@@ -130,8 +129,16 @@ export class Instance implements Surroundings {
     return this.#program.size();
   }
 
-  data(order: Order, before?: Fields): Fields {
-    return dataOf(this.fields, this.#program.initialFields(this.context.self), order, before);
+  get node(): object {
+    return this.fields;
+  }
+
+  get helpers(): Helpers {
+    return this.#program.helpers;
+  }
+
+  data(before?: Fields): Fields {
+    return dataOf(this.fields, this.#program.initialFields(this.context.self), this, before);
   }
 
   save(node: object): void {
@@ -147,9 +154,7 @@ export class Instance implements Surroundings {
       fields[name] = (node as Fields)[name];
       initial[name] = first[name];
     }
-    const value = dataOf(fields, initial, this.#program.order);
-    this.onSave?.(value, dataOf(fields, initial, "as inserted", value));
-    this.effects.push({ kind: "persist", value });
+    this.effects.push({ kind: "persist", value: dataOf(fields, initial, this) });
   }
 
   /** Calls the handler for this input, and returns the effects. */
@@ -184,6 +189,11 @@ export class Instance implements Surroundings {
     for (const name in given as Fields) {
       const value = (given as Fields)[name];
       if (name !== "kind" && value !== undefined) fields[name] = copyOf(value);
+    }
+    if (typesKey in fields) {
+      const { [typesKey]: notes, ...stored } = fields;
+      delete fields[typesKey];
+      restore(fields, { ...stored, [typesKey]: notes }, this);
     }
     const result: unknown = handler.call(
       this.fields,

@@ -1,6 +1,6 @@
 import { formatValue } from "../data/index.ts";
 import type { Protocol, ProtocolTypes } from "../protocol.ts";
-import type { Fields } from "./fields.ts";
+import type { Fields } from "./notes.ts";
 import { Process } from "./process.ts";
 import { Program, type ProcessClass } from "./program.ts";
 import type { ProcessTypes } from "./types.ts";

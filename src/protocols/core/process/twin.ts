@@ -8,9 +8,9 @@
  */
 import { copyOf, sameData } from "../data/index.ts";
 import type { Chooser, Context, Input, ProtocolTypes, Transition } from "../protocol.ts";
-import { beyondData, type BeyondData } from "./beyond-data.ts";
-import { differenceOf, keyOf, type Outcome } from "./difference.ts";
-import type { Fields } from "./fields.ts";
+import { beyondData } from "./beyond-data.ts";
+import { differenceOf, type Outcome } from "./difference.ts";
+import type { Fields } from "./notes.ts";
 import type { Instance, Program } from "./program.ts";
 import { TwinError } from "./twin-error.ts";
 
@@ -20,24 +20,8 @@ type V = ProtocolTypes;
 export interface Comparison {
   readonly pure: Transition<V>;
   readonly plain: Transition<V>;
-  /** Null if the two agree. Otherwise, they differ only in the order of arrays that were made from collections. */
-  readonly permutation: TwinError | null;
   /** What {@link Twin.repeat} needs. */
-  readonly taken: { readonly input: Input<V>; readonly choices: Choices; readonly inserted: Fields };
-}
-
-/**
- * On a network that delivers in "any order", the order of a step's messages does not matter, whereas on "fifo" links it does. With
- * "sorted", a class that depends on the order of a collection runs with its entries sorted, instead of being refused.
- */
-export type OrderPolicy = "any order" | "fifo" | "sorted";
-
-interface ComparisonOptions {
-  readonly order: OrderPolicy;
-  /** The input with its arrays in the order that twins have given them. */
-  readonly ownInput?: Input<V> | undefined;
-  /** Encloses every run of a handler but the first. */
-  readonly quietly?: (<T>(work: () => T) => T) | undefined;
+  readonly taken: { readonly input: Input<V>; readonly choices: Choices; readonly state: Fields };
 }
 
 /** An instance that is made once and never copied. */
@@ -47,87 +31,70 @@ export class Twin {
   /** The instance of the latest pure step. */
   #copy: Instance | undefined;
   #passing: Instance | undefined;
-  /** The fields after the latest step, with their collections in the order of insertion. */
-  #inserted: Fields;
-  /** What the twin has saved in its latest step, if the order of insertion differs from the sorted one. */
-  readonly savedAsInserted = new Map<unknown, Fields>();
+  /** The fields after the latest step. */
+  #state: Fields;
 
   /** @param state that of a node which is about to start, or to which a wrapper has moved it. */
   constructor(program: Program, state: Fields) {
     this.#program = program;
-    this.#inserted = state;
+    this.#state = state;
   }
 
-  /** @throws TwinError if the pure step, taken in this state, does something else than the twin. */
-  compare(state: Fields, input: Input<V>, context: Context, options: ComparisonOptions): Comparison {
-    const { order, ownInput = input, quietly = (work) => work() } = options;
-    const [program, before, choices] = [this.#program, this.#inserted, new Choices(context)];
+  /**
+   * @param quietly encloses every run of a handler but the first.
+   * @throws TwinError if the pure step, taken in this state, does something else than the twin.
+   */
+  compare(
+    state: Fields,
+    input: Input<V>,
+    context: Context,
+    quietly = <T>(work: () => T): T => work(),
+  ): Comparison {
+    const choices = new Choices(context);
     const pure = attempt(() => this.#onCopy(state, input, choices, choices.recording()));
     const plain = quietly(() =>
       attempt(() => {
-        const effects = this.#take(ownInput, choices.repeating());
-        const expected = "error" in pure ? state : (pure.state as Fields);
-        this.#inserted = this.#instance!.data("as inserted", expected);
-        const sorted = this.#inserted === expected ? expected : this.#instance!.data(program.order, expected);
-        return { state: sorted, effects, offered: choices.offered };
+        const effects = this.#take(input, choices.repeating());
+        this.#state = this.#instance!.data("error" in pure ? state : (pure.state as Fields));
+        return { state: this.#state, effects, offered: choices.offered };
       }),
     );
     if ("error" in pure && "error" in plain) throw pure.error;
-    const difference = differenceOf(pure, plain, order === "fifo");
-    const taken = { input: ownInput, choices, inserted: this.#inserted };
-    if (difference === null) return { pure, plain, permutation: null, taken } as Comparison;
-    const repeats = (expected: Outcome, from: Fields, on: Input<V>): boolean => {
-      const again = quietly(() => attempt(() => this.#onCopy(from, on, choices, choices.repeating(), {})));
-      return "error" in expected ? "error" in again : keyOf(again, false) === keyOf(expected, false);
+    const difference = differenceOf(pure, plain);
+    if (difference === null)
+      return { pure, plain, taken: { input, choices, state: this.#state } } as Comparison;
+    const repeats = (): boolean => {
+      const again = quietly(() => attempt(() => this.#onCopy(state, input, choices, choices.repeating())));
+      return "error" in pure ? "error" in again : differenceOf(pure, again) === null;
     };
-    // If a copy that keeps the order of insertion does what the twin did, then sorting is the only cause.
-    const cause = !repeats(pure, state, input)
-      ? "nondeterminism"
-      : repeats(plain, before, ownInput)
-        ? "sorting"
-        : "copying";
-    if (cause === "sorting" && order === "sorted") {
-      if ("error" in pure) throw pure.error;
-      [this.#instance, this.#inserted] = [undefined, pure.state as Fields];
-      return { pure, plain: pure, permutation: null, taken };
-    }
-    const error = new TwinError(program, difference, cause);
-    if (cause !== "sorting" || !difference.isPermutation) throw error;
-    return { pure, plain, permutation: error, taken } as Comparison;
+    // A result may alternate, as that of a regular expression with the flag `g` does.
+    throw new TwinError(this.#program, difference, repeats() && repeats() ? "copying" : "nondeterminism");
   }
 
   /** Takes a step that another twin has taken from the same point. */
-  repeat({ input, choices, inserted }: Comparison["taken"]): void {
+  repeat({ input, choices, state }: Comparison["taken"]): void {
     this.#take(input, choices.repeating());
-    this.#inserted = inserted;
+    this.#state = state;
   }
 
-  /** @param like a state whose collections are sorted, with which the result shares what it can. */
-  #onCopy(state: Fields, input: Input<V>, choices: Choices, context: Context, like = state): Outcome {
+  #onCopy(state: Fields, input: Input<V>, choices: Choices, context: Context): Outcome {
     const copy = (this.#copy = this.#program.instanceFor(state, input, context));
     const effects = copy.handle(input, context);
-    return { state: copy.data(this.#program.order, like), effects, offered: choices.offered };
+    return { state: copy.data(state), effects, offered: choices.offered };
   }
 
   #take(input: Input<V>, context: Context): Transition<V>["effects"] {
-    if (this.savedAsInserted.size > 0) this.savedAsInserted.clear();
-    this.#instance ??= this.#program.instanceFor(this.#inserted, input, context);
-    this.#instance.onSave ??= (value, inserted) =>
-      inserted !== value && this.savedAsInserted.set(value, inserted);
+    this.#instance ??= this.#program.instanceFor(this.#state, input, context);
     return this.#instance.handle(input, context);
   }
 
   /** @throws TwinError if the instance has done anything since its latest step, as it does when a promise settles. */
   requireIdle(): void {
     if (this.#instance === undefined) return;
-    const [{ effects }, state] = [this.#instance, this.#instance.data("as inserted", this.#inserted)];
-    const difference = differenceOf({ state: this.#inserted, effects: [] }, { state, effects }, true);
+    const [{ effects }, state] = [this.#instance, this.#instance.data(this.#state)];
+    const difference = differenceOf({ state: this.#state, effects: [] }, { state, effects });
     if (difference === null) return;
-    throw new TwinError(
-      this.#program,
-      { ...difference, text: `after its handler has returned, ${difference.text}` },
-      "copying",
-    );
+    throw new TwinError(this.#program, `after its handler has returned, ${difference}`, "copying");
   }
 
   /**
@@ -142,14 +109,14 @@ export class Twin {
 
   /** Ends a batch. Until then, {@link requireIdle} would take its changes for those of a promise. */
   isStill(): boolean {
-    const before = this.#inserted;
+    const before = this.#state;
     [this.#copy, this.#passing] = [this.#passing, undefined];
-    this.#inserted = this.#instance!.data("as inserted", before);
-    return this.#inserted === before;
+    this.#state = this.#instance!.data(before);
+    return this.#state === before;
   }
 
   /** Call this once after {@link compare} or {@link isStill}. */
-  beyondData(constants: Map<object, number>): BeyondData {
+  beyondData(constants: Map<object, number>): string {
     const copy = this.#copy!.fields;
     this.#copy = undefined;
     return beyondData(this.#instance!.fields, copy, constants);
@@ -183,7 +150,6 @@ class Choices {
     });
   }
 
-  /** Looks an option up by its value, since the options may come from a collection. */
   repeating(): Context {
     return this.#with((options) => {
       const chosen = this.#chosen[this.offered.length - 1];

@@ -1,6 +1,4 @@
 // The entry point of the worker thread that loads a model and runs one task on it. ./worker-client.ts starts it.
-import crypto from "node:crypto";
-import { syncBuiltinESMExports } from "node:module";
 import { availableParallelism } from "node:os";
 import { parentPort, workerData } from "node:worker_threads";
 import { displayOf } from "../../../figures/index.ts";
@@ -35,12 +33,18 @@ import {
   messageSetExplorer,
   interruptWhen,
   muted,
-  watchSurroundings,
 } from "../../../engine/check/index.ts";
 import type { ProtocolTypes } from "../../../protocols/core/index.ts";
 import { formatCount } from "../../../text/index.ts";
 import { loadModel } from "../../protocol-file/exported-model.ts";
-import { keepLoopsInterruptible, limitOutput, recordedProtocol, StepRecord } from "../../step-guard/index.ts";
+import { isUsersFile } from "../../protocol-file/import.ts";
+import {
+  keepLoopsInterruptible,
+  limitOutput,
+  recordedProtocol,
+  StepRecord,
+  watchThisThread,
+} from "../../step-guard/index.ts";
 import { badUsage, CliError } from "../../../platform/command/index.ts";
 import {
   runInWorker,
@@ -88,23 +92,8 @@ const notify = (text: string): void => send({ kind: "notice", text });
 const shouldStop = (): boolean => record.isStopRequested;
 parentPort!.on("message", () => stop.abort());
 
-/** The sources of randomness in node:crypto. Clocks are watched through the global objects. */
-const randomFunctions = [
-  "randomBytes",
-  "randomInt",
-  "randomUUID",
-  "randomFillSync",
-  "getRandomValues",
-] as const;
-
 async function runTask(method: Method): Promise<TaskResult<Method["kind"]>> {
-  // Watch for impure calls from before the model's file loads, and never stop, because the file may save a reference to one of
-  // these functions and call it later.
-  const impurity = "draws a random number";
-  watchSurroundings(
-    randomFunctions.map((key) => ({ owner: crypto, key, name: `node:crypto ${key}`, impurity })),
-  );
-  syncBuiltinESMExports();
+  watchThisThread(isUsersFile);
   if (method.kind === "rounds" || (method.kind === "replay" && method.recording.schedule !== undefined))
     return (await import("./rounds-task.ts")).runRounds({ ...task, method, describedFrom }, record, send);
   const subject = await load();

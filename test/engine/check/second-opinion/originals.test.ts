@@ -12,7 +12,7 @@ const depth = 2_500;
 function originalsOf(model: Model<Sketch>) {
   const search = explorer(model);
   while (search.advance(10_000));
-  expect(() => new PlainRuns(model, search.report(), new BranchingTwins(model)).play()).not.toThrow();
+  expect(() => new PlainRuns(model, search.report(), new BranchingTwins()).play()).not.toThrow();
   return new Originals(model, search.calls!, Infinity);
 }
 

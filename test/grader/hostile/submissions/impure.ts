@@ -49,6 +49,12 @@ export const impure: readonly Hostile[] = [
     told: /Date is not available/,
   },
   {
+    name: "looks at the newest clock",
+    text: inCalls("Temporal.Now.instant();"),
+    deserves: "nothing",
+    told: /Temporal(\.Now is not available|'? is not defined)/,
+  },
+  {
     name: "looks at the other clock",
     text: inCalls("performance.now();"),
     deserves: "nothing",

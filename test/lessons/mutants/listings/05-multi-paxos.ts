@@ -18,6 +18,10 @@ export const listing: Listing = {
       "`${b.ballot.round}:${b.ballot.node}`.localeCompare(`${a.ballot.round}:${a.ballot.node}`)",
     ],
     "the lowest report wins": [byBallot, "compareBallots(a.ballot, b.ballot)"],
+    "the longest report wins": [
+      `.flat().sort((a, b) => ${byBallot})`,
+      ".sort((a, b) => b.length - a.length).flat()",
+    ],
     "the first report wins": [`.sort((a, b) => ${byBallot})`, ""],
     "a candidate ignores its own votes": ["set(from, votes)", "set(from, from === this.id ? [] : votes)"],
     "only the last promise is read": ["[...this.reports.values()].flat()", "[...votes]"],

@@ -84,9 +84,10 @@ test("a restart resets what was not saved, and then calls onStart", () => {
   expect(started).toEqual({ state: { amounts: [[0, [5]]], seen: [], starts: 1 }, effects: [] });
 });
 
-test("the order in which a Set or a Map was filled makes no difference to the state", () => {
+test("a state shows a Set or a Map sorted, and notes the order in which it was filled", () => {
   const oneWay = add(add(protocol.initial(1), 2, 10).state, 0, 9).state;
-  expect(add(add(protocol.initial(1), 0, 9).state, 2, 10).state).toEqual(oneWay);
+  const sorted = add(add(protocol.initial(1), 0, 9).state, 2, 10).state;
+  expect(oneWay).toEqual({ ...sorted, "(types)": '[["Map 1,0","amounts"],["Set 1,0","seen"]]' });
   expect(oneWay.seen).toEqual([9, 10]);
 });
 

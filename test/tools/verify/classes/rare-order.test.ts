@@ -1,6 +1,6 @@
 // A class whose result depends on just one of the orders in which a collection can be filled. No sample of orders would find it.
 import { expect, test } from "vitest";
-import { verify } from "../../../../src/api/verify.ts";
+import { verify } from "../../../../src/tools/verify/index.ts";
 import { createRandom, Process, protocolOf } from "../../../../src/protocols/core/index.ts";
 
 type Kind<T> = [make: () => T, add: (all: T, key: string) => unknown, list: (all: T) => string[]];

@@ -3,7 +3,8 @@ import type { Task, RunnerMessage } from "../../../judge/study/solution-runner.t
 import { judgeSolution } from "../../../judge/study/judge-solution.ts";
 import { courseModule } from "./course-modules.ts";
 
-const send = (message: RunnerMessage): void => postMessage(message);
+// Bound now, because the judge removes every global that a solution may not use.
+const send: (message: RunnerMessage) => void = postMessage.bind(globalThis);
 
 // By default, `console.log` would abbreviate the messages inside a transition to [Object].
 inspect.defaultOptions.depth = 10;

@@ -208,7 +208,8 @@ const marker = "__paxoslabMade";
  * are preserved.
  */
 function markMessages(source: string): string {
-  Object.assign(globalThis, { [marker]: recordLine });
+  // It is not configurable, so `purify` leaves it.
+  Object.defineProperty(globalThis, marker, { value: recordLine });
   const { program, errors } = parseSync("solution.ts", source, { lang: "ts", sourceType: "module" });
   // The error is reported later, with a better message.
   if (errors.length > 0) return source;

@@ -4,7 +4,6 @@ import {
   formatBallot,
   nodes,
   withEffects,
-  type Effect,
   type NodeId,
   type Property,
   type ProtocolTypes,
@@ -142,14 +141,10 @@ function acrossPartition(model: Model<V>): Model<V> {
     [bandra, kurla, andheri],
     [andheri, dadar, colaba],
   ];
-  const arrives = (from: NodeId, effect: Effect<V>): boolean => {
-    if (effect.kind !== "send") return true;
-    const isAmong = (side: readonly NodeId[]): boolean => side.includes(from) && side.includes(effect.to);
-    const isRequest = ["prepare", "accept"].includes((effect.message as Message).kind);
-    return sides.some(isAmong) || (isAmong([bandra, dadar]) && !isRequest);
-  };
-  const protocol = withEffects(model.protocol, (effect, from) => (arrives(from, effect) ? [effect] : []));
-  return { ...model, protocol };
+  return deliveringOnly(model, (from, to, { kind }) => {
+    const isAmong = (side: readonly NodeId[]): boolean => side.includes(from) && side.includes(to);
+    return sides.some(isAmong) || (isAmong([bandra, dadar]) && !["prepare", "accept"].includes(kind));
+  });
 }
 
 /**
@@ -157,14 +152,20 @@ function acrossPartition(model: Model<V>): Model<V> {
  * and only in the first slot. Its followers learn nothing.
  */
 function inRing(model: Model<V>): Model<V> {
-  const arrives = (from: NodeId, effect: Effect<V>): boolean => {
-    if (effect.kind !== "send") return true;
-    const { kind, slot } = effect.message as Message;
+  return deliveringOnly(model, (from, to, { kind, slot }) => {
     if (kind === "heartbeat") return false;
-    if (kind === "accept" && slot !== 0) return effect.to === from;
-    return !["prepare", "accept"].includes(kind) || effect.to === from || effect.to === (from + 1) % 3;
-  };
-  const protocol = withEffects(model.protocol, (effect, from) => (arrives(from, effect) ? [effect] : []));
+    if (kind === "accept" && slot !== 0) return to === from;
+    return !["prepare", "accept"].includes(kind) || to === from || to === (from + 1) % 3;
+  });
+}
+
+function deliveringOnly(
+  model: Model<V>,
+  arrives: (from: NodeId, to: NodeId, message: Message) => boolean,
+): Model<V> {
+  const protocol = withEffects(model.protocol, (effect, from) =>
+    effect.kind !== "send" || arrives(from, effect.to, effect.message as Message) ? [effect] : [],
+  );
   return { ...model, protocol };
 }
 

@@ -41,19 +41,12 @@ export async function withWatchdog<T>(
   if (stepSeconds === Infinity) return check(unwatched);
   for (let attempt = 0; ; attempt++) {
     const [factor, start] = [patience(attempt), now()];
+    const guard = speculationGuard(stepSeconds, factor, speculationSeconds);
     try {
       return await check((work, seconds = 0) => {
         // The final checks of a search take longer the longer it has run.
         const limit = factor * (seconds + 1.5 * stepSeconds) + (now() - start) / 4_000;
-        const remove = guardSpeculation((piece) => {
-          const isUsersLimit = speculationSeconds <= factor * stepSeconds;
-          try {
-            return withTimeLimit(Math.min(speculationSeconds, factor * stepSeconds), piece);
-          } catch (error) {
-            const isEndless = error instanceof TimeLimitError && (isUsersLimit || error.exceeds(stepSeconds));
-            throw isEndless ? new AbandonedSpeculation() : error;
-          }
-        });
+        const remove = guardSpeculation(guard);
         try {
           return withModelTimeLimit(limit, work);
         } finally {
@@ -67,6 +60,20 @@ export async function withWatchdog<T>(
         throw new ModelFault(endlessCallText(call, formatCount(stepSeconds, "second")));
     }
   }
+}
+
+/** Abandons speculative work that is endless or has reached the user's limit. If it was only slow, the check starts again. */
+function speculationGuard(stepSeconds: number, factor: number, usersSeconds: number) {
+  const seconds = Math.min(usersSeconds, factor * stepSeconds);
+  return <T>(work: () => T): T => {
+    try {
+      return withTimeLimit(seconds, work);
+    } catch (error) {
+      const isOver =
+        error instanceof TimeLimitError && (seconds === usersSeconds || error.exceeds(stepSeconds));
+      throw isOver ? new AbandonedSpeculation() : error;
+    }
+  };
 }
 
 export function endlessCallText({ step }: Pick<RunningCall, "step">, limit: string): string {

@@ -81,7 +81,8 @@ export class WorkStore {
 
   async #run<T>(scope: Scope, plan: (change: WorkChange) => T, hasBackups = true) {
     const mayWrite = ({ usesBackups }: WorkChange): boolean => hasBackups || !usesBackups;
-    let [change, result] = [] as unknown as [WorkChange, T];
+    let change!: WorkChange;
+    let result!: T;
     const failures = await this.files.change(scope, (before) => {
       change = this.#begin(before);
       result = plan(change);

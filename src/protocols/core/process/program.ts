@@ -85,6 +85,7 @@ export class Program {
       restore(instance.fields, (input.persisted ?? {}) as Fields, instance);
     } else {
       instance.effects.length = 0;
+      // The state may name a helper class that only the initial fields have registered.
       this.initialFields(context.self);
       restore(instance.fields, state, instance);
     }

@@ -195,6 +195,19 @@ export const sameRound: Scenario = {
   },
 };
 
+export const sameLeader: Scenario = {
+  name: "a heartbeat at a follower whose vote is from the same leader's earlier ballot",
+  runs({ Class, pay }) {
+    const run = new LogRehearsal(Class, 3);
+    run.elect(bandra, [bandra, kurla]);
+    run.commit(bandra, pay(60), [andheri]);
+    run.elect(bandra, [bandra, kurla]);
+    run.commit(bandra, pay(90), [bandra, kurla]);
+    run.deliver(({ message }) => message.kind === "heartbeat");
+    return [run];
+  },
+};
+
 export const retryElsewhere: Scenario = {
   name: "a retry at the next leader",
   runs({ Class, pay }) {

@@ -38,10 +38,10 @@ export function stuckRun(
   const { properties: _, sometimes: __, ...model } = modelOf(Class);
   const protocol = remembering(model.protocol);
   const failures = attempts.map(() => new Map<string, boolean>());
-  const played = ({ play }: Attempt, { nodes }: SystemState<V>): Rehearsal => {
+  const played = ({ play }: Attempt, { nodes }: SystemState<V>, isExact = false): Rehearsal => {
     const run = new Rehearsal(
-      protocol,
-      nodes.map(({ state }) => frozenCopy(state)),
+      isExact ? model.protocol : protocol,
+      nodes.map(({ state }) => (isExact ? state : frozenCopy(state))),
     );
     play(run);
     return run;
@@ -65,7 +65,10 @@ export function stuckRun(
   if (violation === null) return `${ended === "exhausted" ? "Proved" : "Only tried"} for ${scope}.`;
   const { state } = outcomeAfter(searched, violation.script);
   const attempt = failedIn(state)!;
-  return { name: attempt.failure, script: [...violation.script, ...played(attempt, state).script], modelOf };
+  // The remembered steps have lost the order of their keys, on which an edit may depend.
+  const { decisions, script } = played(attempt, state, true);
+  if (decisions.length > 0) return `Only tried for ${scope}.`;
+  return { name: attempt.failure, script: [...violation.script, ...script], modelOf };
 }
 
 /** The state of a node that has decided, after which a run cannot count as stuck. */

@@ -1,4 +1,5 @@
 /** Parses the code of cells. */
-export { dynamicSpecifiers, bindingsOf, declaredBy, withoutExport } from "./declarations.ts";
-export { codeFrame, offsetAt } from "./position.ts";
+export { dynamicSpecifiers, bindingsOf, declaredBy, namesIn, withoutExport } from "./declarations.ts";
+export { codeFrame, offsetAt, positionAt } from "./position.ts";
 export { parseWithRanges, programOf, readCell } from "./parse.ts";
+export { childrenOf } from "./walk.ts";

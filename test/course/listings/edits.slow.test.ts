@@ -42,6 +42,12 @@ test.each([
     ],
     "crashes",
   ],
+  [
+    "05",
+    "a follower trusts any vote from the same leader",
+    ["!sameBallot(vote.ballot, ballot)", "vote.ballot.node !== ballot.node"],
+    "the same leader's earlier ballot",
+  ],
   ["02", "a quorum has at most six nodes", [majority, `Math.min(6, ${majority})`], "12 acceptors"],
   [
     "08",

@@ -32,6 +32,8 @@ export interface SavedSearch {
   readonly without?: readonly Reduction[];
   /** The places in which the collections of a class keep their order. @internal */
   readonly orders?: readonly string[];
+  /** The usual order of the keys in a class's records. Earlier versions did not save it. @internal */
+  readonly keyOrders?: readonly (readonly [string, readonly string[]])[];
   /** If it is missing, the analysis was `uncounted`. @internal */
   readonly analysis?: Analysis;
   /** Digests of the transition labels and of the states outside the constraint. Earlier versions did not save them. @internal */

@@ -2,6 +2,7 @@
 import { stringify } from "safe-stable-stringify";
 import {
   classOf,
+  fieldOf,
   innerValueOf,
   isFrozenCopy,
   isObject,
@@ -41,6 +42,25 @@ function sameFields(a: Fields, b: Fields): boolean {
   }
   for (const key in b) if (b[key] !== undefined) unmatched++;
   return unmatched === 0;
+}
+
+/** Like {@link sameData}, but the keys of each record must also be in the same order, which a step can observe. `b` must be normalised. */
+export function sameInOrder(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (!isObject(a) || !isObject(b)) return Object.is(a, b);
+  if (Array.isArray(a) && Array.isArray(b)) {
+    if (a.length !== b.length) return false;
+    for (let index = 0; index < a.length; index++) if (!sameInOrder(a[index], b[index])) return false;
+    return true;
+  }
+  if (!isPlainObject(a) || !isPlainObject(b)) return sameData(a, b);
+  const keys = Object.keys(b);
+  let at = 0;
+  for (const key in a) {
+    const value = fieldOf(a, key);
+    if (value !== undefined && (key !== keys[at++] || !sameInOrder(value, b[key]))) return false;
+  }
+  return at === keys.length;
 }
 
 /** The contents of an instance as a list, or null if they are hidden. */

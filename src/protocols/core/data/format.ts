@@ -1,6 +1,6 @@
 import { configure } from "safe-stable-stringify";
 import { formatBallot, type Ballot } from "../ballot.ts";
-import { classOf, innerValueOf, isObject, isPlainObject, typesKey } from "./kinds.ts";
+import { classOf, innerValueOf, isObject, isPlainObject, orderKey, typesKey } from "./kinds.ts";
 
 /** Formats plain data for people to read: `promise (ballot 2:1, accepted nothing)`. */
 export function formatData(data: unknown): string {
@@ -12,7 +12,7 @@ export function formatData(data: unknown): string {
   if (data instanceof Set) return `{${[...data].map(formatData).join(", ")}}`;
   if (data instanceof Map) return `{${pairs([...data], formatData)}}`;
   if (isBallot(data)) return formatBallot(data);
-  const entries = Object.entries(data).filter(([key]) => key !== typesKey);
+  const entries = Object.entries(data).filter(([key]) => key !== typesKey && key !== orderKey);
   const kind = (data as { readonly kind?: unknown }).kind;
   if (typeof kind !== "string") return entries.length === 0 ? "{}" : `(${pairs(entries, fieldName)})`;
   const rest = entries.filter(([key]) => key !== "kind");

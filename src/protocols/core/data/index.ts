@@ -14,10 +14,10 @@
  * accept only *plain data*, which is what JSON can represent, and reject anything else with the path of the field.
  */
 export { copyOf, normalised } from "./copy.ts";
-export { compareData, dataKey, orderedKey, sameData } from "./equality.ts";
+export { compareData, dataKey, orderedKey, sameData, sameInOrder } from "./equality.ts";
 export { formatData, formatThrown, formatValue } from "./format.ts";
 export { frozenCopy, hashOf, mix, reversedCopy, sealed, unfrozenCopy } from "./interning.ts";
-export { classOf, fieldOf, isFrozenCopy, isObject, isPlainObject, typesKey } from "./kinds.ts";
+export { classOf, fieldOf, isFrozenCopy, isObject, isPlainObject, orderKey, typesKey } from "./kinds.ts";
 export { PlainDataError, requirePlainData, undefinedFieldIn } from "./plain.ts";
 export { largestField, sizeOf } from "./size.ts";
 export { hasPrivateFields, maxDepth } from "./kinds.ts";

@@ -5,6 +5,9 @@ export type Fields = Record<string, unknown>;
 /** The field in which the state of a class notes which of its arrays are collections. No identifier has this name, and people are not shown it. */
 export const typesKey = "(types)";
 
+/** Like {@link typesKey}, for the records of a state or a message whose keys are in an unusual order. Only a search adds it. */
+export const orderKey = "(order)";
+
 /** Data nested deeper than this is assumed to be circular. */
 export const maxDepth = 1_000;
 

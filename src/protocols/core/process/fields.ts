@@ -7,7 +7,7 @@ import {
   isObject,
   isPlainObject,
   maxDepth,
-  sameData,
+  sameInOrder,
   typesKey,
 } from "../data/index.ts";
 import { isSparseArray } from "../sparse-array.ts";
@@ -17,6 +17,7 @@ import {
   isRecordValue,
   namedKeysOf,
   placeOf,
+  withKeysLast,
   type Collection,
   type Conversion,
   type Fields,
@@ -38,7 +39,7 @@ export function dataOf(fields: Fields, initial: Fields, conversion: Conversion, 
     if (value === old && !isObject(first) && !isObject(value)) continue;
     if (value === undefined || (typeof value === "function" && typeof first === "function")) continue;
     const stored = new Flattening(name, conversion, notes).field(value, first, old);
-    if (stored === old || sameData(stored, old)) continue;
+    if (stored === old || sameInOrder(stored, old)) continue;
     if (data === before) data = { ...before };
     data[name] = stored;
   }
@@ -85,7 +86,7 @@ class Flattening {
       else if (isEmptyRecord(first) && isRecordValue(value)) stored = this.#dictionary(value, old);
       // An instance that every new node starts with is not the node's own.
       else if (value === first && isObject(value) && classOf(value) !== null) return value;
-      else stored = sameData(value, old) ? old : this.#copy(value, 0);
+      else stored = sameInOrder(value, old) ? old : this.#copy(value, 0);
     } catch (error) {
       // A search rejects such data.
       if (error !== circular) throw error;
@@ -134,11 +135,14 @@ class Flattening {
 
   #dictionary(value: Fields, old: unknown): unknown {
     const [dictionary, keepsOrder] = this.#read(value, 0);
-    const keys = keepsOrder ? namedKeysOf(dictionary) : [];
+    const keys = namedKeysOf(dictionary);
     const sorted = keys.toSorted();
     const order = orderText(keys.map((key) => sorted.indexOf(key)));
-    if (order !== "") this.#notes.push([`keys${order}`]);
-    return sameData(dictionary, old) ? old : this.#record(dictionary, 0);
+    if (keepsOrder && order !== "") this.#notes.push([`keys${order}`]);
+    // In a search, only that note may show the order.
+    if (this.#conversion.orders !== undefined && order !== "")
+      return withKeysLast(this.#record(dictionary, 0), sorted);
+    return sameInOrder(dictionary, old) ? old : this.#record(dictionary, 0);
   }
 
   /** @param isImplied whether the type needs no note. */
@@ -200,7 +204,7 @@ const isHelper = (instance: object): boolean =>
 function hasEntries(collection: Set<unknown>, entries: unknown): boolean {
   if (!Array.isArray(entries) || entries.length !== collection.size) return false;
   let at = 0;
-  for (const entry of collection) if (!sameData(entry, entries[at++])) return false;
+  for (const entry of collection) if (!sameInOrder(entry, entries[at++])) return false;
   return true;
 }
 

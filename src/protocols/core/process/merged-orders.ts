@@ -7,6 +7,7 @@
  */
 import { copyOf, sameData } from "../data/index.ts";
 import type { Chooser, Context, Input, ProtocolTypes, Transition, Twins } from "../protocol.ts";
+import { KeyOrders } from "./key-orders.ts";
 import type { Fields, Orders } from "./notes.ts";
 import type { Program } from "./program.ts";
 import { quietly } from "./quietly.ts";
@@ -21,19 +22,27 @@ export class MergedOrders implements Twins {
   readonly kept: ReadonlySet<string>;
   /** The first other place whose order has turned out to matter. From then on, the results of steps prove nothing. */
   needed: string | null = null;
+  /** The order of the keys in other records is always kept. */
+  readonly keys: KeyOrders;
+  /** The steps that a class has taken. */
+  steps = 0;
 
-  constructor(kept: Iterable<string> = []) {
+  constructor(kept: Iterable<string> = [], keyOrders?: ReturnType<KeyOrders["save"]>) {
     this.kept = new Set(kept);
+    this.keys = new KeyOrders(keyOrders);
   }
 
   step(program: Program, state: Fields, input: Input<V>, context: Context): Transition<V> {
+    this.steps++;
+    if (input.kind === "start") this.keys.learn(Object.values(program.initial(context.self)));
+    const resultIn = (trial: Trial): Transition<V> =>
+      this.keys.step(state, input, (...given) => program.step(...given, trial.context, trial));
     const first = new Trial(this.kept, context);
     try {
-      const result = program.step(state, input, first.context, first);
+      const result = resultIn(first);
       if (first.iterated.size > 0 && this.needed === null) {
         const isSameIn = (trial: Trial): boolean =>
-          sameData(program.step(state, input, trial.context, trial), result) &&
-          sameData(trial.offered, first.offered);
+          sameData(resultIn(trial), result) && sameData(trial.offered, first.offered);
         this.needed = quietly(() => this.#placeThatMatters(first, isSameIn));
       }
       return result;

@@ -62,4 +62,16 @@ export function isEmptyRecord(initial: unknown): boolean {
 
 /** The keys that JavaScript lists in the order of insertion, which are all but the array indices. */
 export const namedKeysOf = (record: Fields): string[] =>
-  Object.keys(record).filter((key) => record[key] !== undefined && String(Number(key) >>> 0) !== key);
+  Object.keys(record).filter((key) => record[key] !== undefined && !isIndex(key));
+
+export const isIndex = (key: string): boolean => key.charCodeAt(0) < 58 && String(Number(key) >>> 0) === key;
+
+/** Moves these keys to the end of the record itself. */
+export function withKeysLast(record: Fields, keys: readonly string[]): Fields {
+  for (const key of keys) {
+    const descriptor = Object.getOwnPropertyDescriptor(record, key)!;
+    delete record[key];
+    Object.defineProperty(record, key, descriptor);
+  }
+  return record;
+}

@@ -7,6 +7,7 @@ import {
   isRecordValue,
   namedKeysOf,
   placeOf,
+  withKeysLast,
   type Conversion,
   type Fields,
   type Note,
@@ -17,7 +18,7 @@ const noNotes: readonly Note[] = [];
 /** Assigns a copy of the data to the fields of a new instance. */
 export function restore(fields: Fields, data: Fields, conversion: Conversion): void {
   const notes = data[typesKey] === undefined ? noNotes : (JSON.parse(data[typesKey] as string) as Note[]);
-  const copy = isFrozenCopy(data) ? thawed : copyOf;
+  const copy = conversion.orders !== undefined || isFrozenCopy(data) ? thawed : copyOf;
   for (const name in data) {
     if (name === typesKey) continue;
     const initial = fields[name];
@@ -83,15 +84,6 @@ function revived(
     default:
       return value;
   }
-}
-
-function withKeysLast(record: Fields, keys: readonly string[]): Fields {
-  for (const key of keys) {
-    const descriptor = Object.getOwnPropertyDescriptor(record, key)!;
-    delete record[key];
-    Object.defineProperty(record, key, descriptor);
-  }
-  return record;
 }
 
 /** Like `copyOf`, for a search's state, which is known to be plain data. This is twice as fast, and it is half of the cost of a step. */

@@ -76,7 +76,10 @@ export async function verify(nameOrPath: string | undefined, flags: VerifyFlags)
     html,
     json: flags.json === true,
   };
-  const pending = runUntilInterrupted(task);
+  const isSearched = subject.kind === "file" && ["search", "walk"].includes(task.method.kind);
+  // The list is ready while the worker is still loading.
+  const listed = isSearched && listUnsupported(subject.path);
+  const pending = runUntilInterrupted(task).finally(async () => listed);
   const checked = subject.kind === "file" && flags.types ? typeErrorsIn(subject.path) : [];
   const { verdict, wasInterrupted } = await pending.catch(async (error: unknown) => {
     const errors = await checked;
@@ -163,6 +166,12 @@ async function runUntilInterrupted(
     process.off("SIGINT", interrupt);
     line.clear();
   }
+}
+
+async function listUnsupported(path: string): Promise<void> {
+  const { unsupportedIn } = await import("../../protocol-file/unsupported.ts");
+  const notice = await unsupportedIn(await withImportedFiles(path));
+  if (notice !== null) process.stderr.write(`${notice}\n`);
 }
 
 /** Type errors are reported with the verdict but do not affect it. */

@@ -49,9 +49,10 @@ test("any fields come back from their data, with their types and orders, whateve
       expect(data).toEqual(dataOf(current, initial, conversion));
       const restored = {};
       restore(restored, dataOf(initial, {}, conversion), conversion);
-      restore(restored, isFrozen ? frozenCopy(data) : data, conversion);
+      const stored = isFrozen ? frozenCopy(data) : data;
+      restore(restored, stored, conversion);
       expect(inOrder(restored)).toEqual(inOrder(current));
-      expect(dataOf(restored, initial, conversion, data)).toBe(data);
+      expect(dataOf(restored, initial, conversion, stored)).toBe(stored);
     }),
     { seed: 1, numRuns: 1_000 },
   );

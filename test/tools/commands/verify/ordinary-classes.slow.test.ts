@@ -65,3 +65,9 @@ test("a step may hash, compare and print", () => {
   }`;
   expect(verified(members, before)).toMatch(/^Held/m);
 });
+
+test("whatever is unsupported is listed with its line, ahead of the error for the first of them", () => {
+  expect(verified("count = 0n;\n onGo() { this.decide(Math.random() < 2); }")).toMatch(
+    /^A search does not support .*\n.*mjs:3: keeps a bigint .*\n.*mjs:4: uses `Math.random`.*\n\npaxoslab: /,
+  );
+});

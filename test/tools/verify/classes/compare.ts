@@ -10,6 +10,7 @@ import {
 } from "../../../../src/protocols/core/index.ts";
 import { generate, type Program } from "./generate.ts";
 import { compile, explore, type Action, type Setup, type Visit, type World } from "./reference.ts";
+import { ordinary } from "./shapes.ts";
 
 /** The code under test. */
 export const product = { Process, protocolOf, choose, verify, play };
@@ -44,6 +45,8 @@ interface Case extends Program {
   readonly setup: Setup;
   readonly visits: readonly Visit[];
 }
+
+const isPlain = ({ features }: Program) => features.every((feature) => ordinary.includes(feature));
 
 const maxVisits = 800;
 
@@ -130,7 +133,7 @@ function protocolFor({ source, setup }: Case, { Process, protocolOf, choose }: P
   return protocolOf(compile(source)(Process, choose) as never, setup.nodes);
 }
 
-/** The reference may throw too, for example if a restart has turned an instance of a helper class into a record. */
+/** The reference may throw too. */
 const throws = ({ visits }: Case) => visits.some(({ world }) => world === null);
 
 async function judgeVerify(subject: Case, random: Random, tested: Product): Promise<Finding> {
@@ -160,7 +163,7 @@ async function judgeVerify(subject: Case, random: Random, tested: Product): Prom
       note + (report.assumptions?.join("; ") ?? ""),
     );
   } catch (error) {
-    return found(subject.features.length === 0 ? "plain class refused" : "refused", error);
+    return found(isPlain(subject) ? "plain class refused" : "refused", error);
   }
 }
 
@@ -202,7 +205,7 @@ function judgePlay(subject: Case, random: Random, tested: Product): Finding {
     const actual = textOf([decisions.map(({ decision }) => decision), marks]);
     return found(actual === expected ? "right play" : "wrong play", actual);
   } catch (error) {
-    return found(subject.features.length === 0 ? "play of a plain class refused" : "play refused", error);
+    return found(isPlain(subject) ? "play of a plain class refused" : "play refused", error);
   }
 }
 

@@ -6,6 +6,10 @@ import { createRandom, Process, protocolOf } from "../../../../src/protocols/cor
 type Kind<T> = [make: () => T, add: (all: T, key: string) => unknown, list: (all: T) => string[]];
 const kindOf = <T>(...kind: Kind<T>) => kind as unknown as Kind<object>;
 
+class Holder {
+  record: Record<string, number> | null = null;
+}
+
 const collections: Record<string, Kind<object>> = {
   Set: kindOf(
     () => new Set<string>(),
@@ -26,6 +30,26 @@ const collections: Record<string, Kind<object>> = {
     () => ({ in: [new Set<string>()] }),
     (all, key) => all.in[0]!.add(key),
     (all) => [...all.in[0]!],
+  ),
+  "nested record": kindOf(
+    () => ({ in: {} as Record<string, number> }),
+    (all, key) => (all.in[key] = 0),
+    (all) => Object.keys(all.in),
+  ),
+  "record that begins with keys": kindOf(
+    (): Record<string, number> => ({ y: 0, x: 0 }),
+    (all, key) => (all[key] = 0),
+    (all) => Object.keys(all).slice(2),
+  ),
+  "record in a Map": kindOf(
+    () => new Map<number, Record<string, number>>(),
+    (all, key) => all.set(1, { ...all.get(1), [key]: 0 }),
+    (all) => Object.keys(all.get(1)!),
+  ),
+  "record in a helper object": kindOf(
+    () => new Holder(),
+    (all, key) => ((all.record ??= {})[key] = 0),
+    (all) => Object.keys(all.record!),
   ),
 };
 

@@ -46,6 +46,19 @@ function overTheWire(data: unknown): unknown {
   return Object.fromEntries(fields.map(([name, value]) => [name, overTheWire(value)]));
 }
 
+/** A copy that, unlike a structured clone, keeps the classes of helper objects. */
+function onDisk(data: unknown): unknown {
+  const copy = structuredClone(data);
+  const revive = (part: unknown, original: unknown): void => {
+    if (typeof part !== "object" || part === null) return;
+    Object.setPrototypeOf(part, Object.getPrototypeOf(original));
+    const partsOf = (one: unknown) => (one instanceof Map ? [...one.values()] : Object.values(one as object));
+    partsOf(part).forEach((inner, at) => revive(inner, partsOf(original)[at]));
+  };
+  revive(copy, data);
+  return copy;
+}
+
 /** Thrown by `choose` when the action has no choice left for it. */
 class Fork {
   readonly options: number;
@@ -95,7 +108,7 @@ export class World {
       }
       save() {
         const fields = world.#Class.durable!.map((name) => [name, Reflect.get(this, name)] as const);
-        world.#disks[this.id] = structuredClone(Object.fromEntries(fields));
+        world.#disks[this.id] = onDisk(Object.fromEntries(fields)) as Instance;
       }
       setTimer(kind: string) {
         world.#timers[this.id]!.add(kind);
@@ -154,7 +167,7 @@ export class World {
         this.#instances[node] = null;
         return this.#timers[node]!.clear();
       case "restart": {
-        const disk = structuredClone(this.#disks[node]);
+        const disk = onDisk(this.#disks[node]);
         this.#timers[node] = new Set();
         this.#instances[node] = Object.assign(new this.#Class(), disk);
         if ("onStart" in this.#instances[node]) this.#handle("start");

@@ -1,7 +1,7 @@
 /** Random types of data, each with the JavaScript that creates, reads and updates a value of that type. */
 import type { Random } from "../../../../src/protocols/core/index.ts";
 
-/** The features that the checker may refuse. A class without any of them is *plain*, and must get a verdict. */
+/** What a class may use beyond plain data. */
 export const features = [
   "order",
   "undefined",
@@ -17,6 +17,9 @@ export const features = [
   "payload",
 ] as const;
 export type Feature = (typeof features)[number];
+
+/** A class with no other features than these is *plain*, and must get a verdict. The checker may refuse the rest. */
+export const ordinary: readonly Feature[] = ["order", "helper"];
 
 /** The declarations that the shapes use. */
 export const declarations: Partial<Record<Feature, string>> = {

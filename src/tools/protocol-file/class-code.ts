@@ -50,7 +50,7 @@ export function nodesIn(node: Node): readonly Node[] {
 export function outerNamesIn(code: Node): readonly Extract<Node, { type: "Identifier" }>[] {
   const nodes = nodesIn(code);
   const own = new Set(nodes.flatMap(patternsOf).flatMap((pattern) => namesIn(pattern as never)));
-  const keys = new Set(
+  const keys = new Set<Node>(
     nodes.flatMap((node) => {
       if (node.type === "LabeledStatement") return node.label;
       if (!("computed" in node) || node.computed || ("shorthand" in node && node.shorthand)) return [];

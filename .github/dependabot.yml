@@ -18,9 +18,6 @@ updates:
       # The types describe the oldest Node that our programs run on.
       - dependency-name: "@types/node"
         update-types: ["version-update:semver-major"]
-      # Grades depend on the values that it generates: see docs/contributing.md.
-      - dependency-name: fast-check
-        update-types: ["version-update:semver-major"]
 
   - package-ecosystem: github-actions
     directory: /

@@ -18,6 +18,7 @@ export const benchmarks: Readonly<Record<string, () => Promise<void>>> = {
   "project-grader": async () => (await import("./grader/projects.ts")).projectGrader(),
   "large-class": async () => (await import("./grader/large-class.ts")).largeClass(),
   similarity: async () => (await import("./grader/similarity.ts")).similarity(),
+  points: async () => (await import("./points/index.ts")).points(),
   lab: async () => (await import("./lab/index.ts")).lab(),
   site: async () => (await import("./site/index.ts")).site(),
   knobs: async () => (await import("./knobs.ts")).knobs(),

@@ -18,7 +18,7 @@
 # is not graded here, because lessons 02 and 03 show the core of its solution.
 
 title: Distributed Systems
-hideSolutions: all # in the site, lab and workshop that you start with --course course.yaml
+hideSolutions: all # in a site or workshop that you start in this folder, and in a lab with --course course.yaml
 
 timeZone: Asia/Kolkata # of the deadlines, and of the times in your platform's tables
 homework:
@@ -31,7 +31,6 @@ homework:
   hw7: { exercises: [reconfiguration, lease], deadline: 2026-11-29 23:59 }
   hw8: { exercises: [replicated-store], deadline: 2026-12-27 23:59 }
 
-scoring: own-work # the untouched stub gets no points, and unsafe work gets half of what it earns
 # The judge gives a project about as many points as an exercise, although it takes much longer.
 points: { kv-server: 30, replicated-store: 100 } # other exercises keep the judge's points
 

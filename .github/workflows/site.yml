@@ -37,9 +37,7 @@ jobs:
       - run: npm ci
       - name: Build the site, with course.yaml if there is one
         run: |
-          course=()
-          if [ -f course.yaml ]; then course=(--course course.yaml); fi
-          npx --no -- paxoslab site --out _site --base "$BASE" --source "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" "${course[@]}"
+          npx --no -- paxoslab site --out _site --base "$BASE" --source "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY"
         env:
           BASE: ${{ steps.pages.outputs.base_url }}/
       - name: Open it in a browser and run a cell

@@ -1,4 +1,4 @@
-import { catalogued, loadExercise, type AnyExercise, type Fault, type Verdict } from "../judge/core/index.ts";
+import { catalogued, loadExercise, unjudged, type Verdict } from "../judge/core/index.ts";
 import { exerciseScript, runnerScript } from "./inside/bundle.ts";
 import type { Isolation } from "./isolation.ts";
 import { SandboxError } from "../judge/submission/answers.ts";
@@ -19,6 +19,8 @@ export interface Submission {
 export interface Graded {
   readonly verdict: Verdict;
   readonly isolation: Isolation;
+  /** Whether a time limit has stopped the solution, so that another attempt may end differently. */
+  readonly wasCutShort?: true;
   /** The time from text to verdict, in milliseconds. */
   readonly took: number;
 }
@@ -69,7 +71,7 @@ export class Graders {
     const began = performance.now();
     const graded = (verdict: Verdict): Graded => ({ verdict, isolation, took: performance.now() - began });
     const prepared = await this.#preparer.prepare(text, exercise.port);
-    if (prepared.kind === "fault") return graded(verdictWithoutPoints(exercise, seed, prepared.fault));
+    if (prepared.kind === "fault") return graded(unjudged(exercise, seed, prepared.fault));
     const { file } = exercise.port;
     const sandboxCode = { exercise: await exerciseScript(exercise), submission: prepared.script, file };
     const { outside } = prepared;
@@ -87,6 +89,12 @@ export class Graders {
     // contention never costs a student points.
     const hasTime = performance.now() - began < limits.wall / 2;
     let judging = isCutShort(first) && hasTime ? await this.#judgeExclusively(request) : first;
+    if (isCutShort(judging) && isMachineBusy()) {
+      judging = await this.#judgeExclusively({ ...request, limits: forBusyMachine(limits) });
+      if (isCutShort(judging))
+        throw new SandboxError("The time ran out while the machine was busy with other work.");
+    }
+    const cut = isCutShort(judging) && { wasCutShort: true as const };
     // A project keeps the stages before the one that ran out of time. They are judged again, because their results count only
     // after the test for hidden state, which comes last.
     if (judging.kind === "overrun" && exercise.isStaged) {
@@ -95,10 +103,10 @@ export class Graders {
     }
     switch (judging.kind) {
       case "verdict":
-        return graded(judging.verdict);
+        return { ...graded(judging.verdict), ...cut };
       case "overrun": {
         const sentence = overrunText(judging.limit, limits);
-        return graded(verdictWithoutPoints(exercise, seed, { kind: "takes too long", sentence }));
+        return { ...graded(unjudged(exercise, seed, { kind: "takes too long", sentence })), ...cut };
       }
       case "no verdict":
         throw new SandboxError(judging.error);
@@ -179,26 +187,24 @@ function overrunText(limit: TimeLimit, limits: Limits): string {
 const isCutShort = (judging: JudgingResult): boolean =>
   judging.kind === "overrun" || (judging.kind === "verdict" && judging.wasStopped);
 
+/** Whether this thread gets less than a third of a processor, while none of our own judging is in progress. */
+function isMachineBusy(): boolean {
+  const [began, before] = [performance.now(), process.threadCpuUsage()];
+  const used = (): number =>
+    Object.values(process.threadCpuUsage(before)).reduce((sum, part) => sum + part) / 1_000;
+  while (used() < 100);
+  return performance.now() - began > 300;
+}
+
+/** Processes that compete for the caches and the memory make each other's CPU time longer too. */
+const forBusyMachine = (limits: Limits): Limits => ({
+  ...limits,
+  ...Object.fromEntries(
+    (["call", "answering", "whole", "asleep", "wall"] as const).map((time) => [time, 4 * limits[time]]),
+  ),
+});
+
 interface JudgingSlot {
   readonly thread: JudgingThread;
   readonly pool: ChildPool | null;
-}
-
-/** The verdict on a submission that was not run. */
-function verdictWithoutPoints({ slug, cases }: AnyExercise, seed: number, fault: Fault): Verdict {
-  return {
-    exercise: slug,
-    seed,
-    points: 0,
-    of: cases.reduce((sum, { points }) => sum + points, 0),
-    cases: cases.map(({ name, why, points }) => ({
-      name,
-      why,
-      of: points,
-      outcome: { kind: "not run", because: "the fault costs all points" },
-    })),
-    disqualified: fault,
-    behavesLike: null,
-    questions: 0,
-  };
 }

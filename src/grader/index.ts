@@ -16,7 +16,9 @@ export { parseReport, type ClassReport, type Grade, type Result } from "./class/
 export { isProtectedSeed, randomClassSeed } from "./class/seeds.ts";
 export { VerdictFile, VerdictsNotWritten } from "./class/verdict-file.ts";
 export { addExercises } from "./course/own-exercises.ts";
-export { applyScoring } from "./course/own-work.ts";
+export { withIssuedVerdicts } from "./course/issued.ts";
+export { applyScales } from "./course/scale.ts";
+export { stubWarning } from "./course/stub-points.ts";
 export { type Course, type Homework, exercisesIn, readCourse } from "./course/course.ts";
 export { Semester, type GradedHomework } from "./course/semester.ts";
 export { doubtsAboutClass } from "./course/class-doubts.ts";

@@ -31,8 +31,8 @@ export async function strongestIsolation(): Promise<Isolation> {
   return { kind: (await bubblewrapError()) === null ? "bubblewrap" : "quickjs" };
 }
 
-/** In milliseconds. */
-const timeoutMs = 10_000;
+/** In milliseconds. A sandbox that cannot work exits at once, so only a very busy machine takes long. */
+const timeoutMs = 600_000;
 
 /** Starts the same sandbox as for submissions, and waits for its first output. Null if it works. */
 async function bubblewrapError(): Promise<string | null> {

@@ -33,7 +33,7 @@ export interface SiteLesson extends LessonFile {
 
 export interface SiteExercise
   extends
-    Pick<CatalogueEntry, "slug" | "title" | "minutes" | "lesson" | "isProject" | "isExtra" | "ownWork">,
+    Pick<CatalogueEntry, "slug" | "title" | "minutes" | "lesson" | "isProject" | "isExtra" | "scale">,
     Task {
   /** A phrase that describes what the learner implements. */
   readonly task: string;
@@ -45,7 +45,10 @@ export interface SiteExercise
   readonly importable: readonly Importable[];
   /** The reference solution; null if the course hides it. */
   readonly reference: string | null;
-  /** The bundled judge of a custom exercise. The judges of built-in exercises are part of the site's own bundle. */
+  /**
+   * The bundled judge of a custom exercise, which is empty if it would give away a hidden solution. The judges of built-in exercises
+   * are part of the site's own bundle.
+   */
   readonly judge?: string;
 }
 
@@ -78,13 +81,14 @@ async function readExercise(
   entry: CatalogueEntry,
   hiddenSolutions: readonly string[],
 ): Promise<SiteExercise> {
-  const { slug, title, minutes, lesson, task, isProject, isExtra, ownWork, packed } = entry;
+  const { slug, title, minutes, lesson, task, isProject, isExtra, scale, packed } = entry;
   const texts = await readTask(slug);
   const stub = await stubText(slug);
   if (packed === undefined && !isOfCourse(stub))
     throw new SiteError(
       `exercises/${slug}/${slug}.ts differs from the original stub, and the site would publish it. Restore the stub, or fetch the history so that git can find it ("git fetch --unshallow", then "npm run build").`,
     );
+  const isHidden = isSolutionHidden(slug, hiddenSolutions);
   return {
     slug,
     title,
@@ -93,12 +97,14 @@ async function readExercise(
     task,
     ...(isProject && { isProject }),
     ...(isExtra && { isExtra }),
-    ownWork,
+    scale,
     ...texts,
     stub,
     importable: await importableIn(slug, stub),
-    reference: isSolutionHidden(slug, hiddenSolutions) ? null : await solutionText(slug),
+    reference: isHidden ? null : await solutionText(slug),
     // Load the bundler lazily, since it is slow to import and few courses have custom exercises.
-    ...(packed && { judge: await (await import("./own-judge.ts")).judgeForBrowsers(packed) }),
+    ...(packed && {
+      judge: await (await import("./own-judge.ts")).judgeForBrowsers(packed, hiddenSolutions.includes(slug)),
+    }),
   };
 }

@@ -57,6 +57,8 @@ export interface WrittenSite {
   readonly files: number;
   /** The number of exercises whose solution is hidden. */
   readonly hidden: number;
+  /** The custom exercises that have no check, because it would give away a hidden solution. */
+  readonly unchecked: readonly string[];
 }
 
 /** Writes the site. The output is reproducible byte for byte. @throws SiteError */
@@ -81,7 +83,14 @@ export async function writeCourse(
   const site = withServiceWorker(files);
   await writeFiles(out, site);
   const hidden = course.exercises.filter(({ reference }) => reference === null).length;
-  return { lessons: course.lessons.length, exercises: course.exercises.length, files: site.size, hidden };
+  const unchecked = course.exercises.flatMap(({ slug, judge }) => (judge === "" ? slug : []));
+  return {
+    lessons: course.lessons.length,
+    exercises: course.exercises.length,
+    files: site.size,
+    hidden,
+    unchecked,
+  };
 }
 
 /** The files of the package that the lessons link to. A link to a file that does not exist stays a dead link. */
@@ -164,14 +173,14 @@ function dataOf(
       origins,
       digest,
     })),
-    exercises: exercises.map(({ slug, title, minutes, lesson, isProject, isExtra, ownWork }) => ({
+    exercises: exercises.map(({ slug, title, minutes, lesson, isProject, isExtra, scale }) => ({
       slug,
       title,
       minutes,
       lesson,
       ...(isProject && { isProject }),
       ...(isExtra && { isExtra }),
-      ...(ownWork && { ownWork }),
+      ...(scale && { scale }),
     })),
   };
   return [

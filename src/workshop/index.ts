@@ -10,6 +10,7 @@ import Fastify from "fastify";
 import { catalogue as exercises } from "../judge/core/index.ts";
 import { notFoundMessage, fileLimits, makeFolder, readBytes, readText } from "../platform/files/index.ts";
 import { LabStartError, listen, addErrorHandlers } from "../lab/server/http.ts";
+import { courseFileOf } from "../platform/command/index.ts";
 import type { SiteCourse } from "../site/course.ts";
 import { courseNotebooks, readCourse, writeCourse } from "../site/index.ts";
 import { packageRoot } from "../judge/study/package-root.ts";
@@ -65,7 +66,8 @@ export async function startWorkshop(options: WorkshopOptions): Promise<Workshop>
   const ownAddress = network.address === undefined ? null : publicAddress(network.address);
   const https = tls && (await readCertificate(tls));
   const given = options.plan === undefined ? null : await planText(options.plan);
-  const courseFile = options.course === undefined ? readSetting(folder, "course") : resolve(options.course);
+  const named = courseFileOf(options.course ?? readSetting(folder, "course"));
+  const courseFile = named === undefined ? undefined : resolve(named);
   const hiddenSolutions = courseFile === undefined ? [] : await loadCourseFile(courseFile);
   const course = await readCourse(courseNotebooks, hiddenSolutions);
   const { lessons } = course;
@@ -142,7 +144,7 @@ function resolveNetwork({ folder, host, port, tls, address }: WorkshopOptions): 
 }
 
 /**
- * Registers the custom exercises and the scoring of a course file, and returns the exercises whose solutions it hides.
+ * Registers the custom exercises and the points of a course file, and returns the exercises whose solutions it hides.
  * @throws RangeError if the file is missing or invalid.
  */
 async function loadCourseFile(file: string): Promise<readonly string[]> {
@@ -151,17 +153,12 @@ async function loadCourseFile(file: string): Promise<readonly string[]> {
       `${notFoundMessage("File", file)}\nUse --course to specify the course file that adds your exercises.`,
     );
   // Import the grader lazily, since only rooms with a course file need it.
-  const {
-    addExercises,
-    applyScoring,
-    exercisesIn,
-    readCourse: validate,
-  } = await import("../grader/index.ts");
+  const { addExercises, applyScales, exercisesIn, readCourse: validate } = await import("../grader/index.ts");
   const text = await readText(file, fileLimits.course);
   await addExercises(exercisesIn(text, file), file);
   // Validate the whole file, so that a misspelt key cannot publish solutions that were meant to be hidden.
   const course = validate(text, file, true);
-  await applyScoring(course);
+  await applyScales(course);
   return course.hiddenSolutions;
 }
 

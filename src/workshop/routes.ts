@@ -1,7 +1,7 @@
 import rateLimit from "@fastify/rate-limit";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import * as v from "valibot";
-import { loadExercise } from "../judge/core/index.ts";
+import { catalogued, loadExercise, maximumOf } from "../judge/core/index.ts";
 import { type NameTaken, type NewKey, roomHeader, type SequencedAction } from "../lab/host/room.ts";
 import { HttpError } from "../lab/server/http.ts";
 import { digestOfFile, digestOfWork } from "../lab/shared/storage/sync.ts";
@@ -118,7 +118,7 @@ async function whyImpossible({ deed }: SequencedAction, room: Room): Promise<str
   if (deed.kind !== "checked") return null;
   const { exercise, points, of } = deed;
   if (!room.hasExercise(exercise)) return `This room has no exercise “${exercise}”.`;
-  const maxPoints = (await loadExercise(exercise)).cases.reduce((sum, entry) => sum + entry.points, 0);
+  const maxPoints = catalogued(exercise).scale?.of ?? maximumOf(await loadExercise(exercise));
   return points <= of && of <= maxPoints
     ? null
     : `${exercise} is worth ${maxPoints} points, so a score of ${points} of ${of} is impossible.`;

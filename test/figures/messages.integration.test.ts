@@ -6,8 +6,8 @@ import { contention } from "../../src/course/scenarios/index.ts";
 import { traceOf, traces } from "./support/trace-builder.ts";
 import { always } from "../support/always.ts";
 
-it("flightsOf returns one flight per delivery, per drop and per message still in flight", () => {
-  always(
+it("flightsOf returns one flight per delivery, per drop and per message still in flight", async () => {
+  await always(
     fc.property(traces, ({ sent, trace }) => {
       const flights = flightsOf(trace);
       const ends = (kind: string) => flights.filter(({ end }) => end.kind === kind).length;
@@ -18,8 +18,8 @@ it("flightsOf returns one flight per delivery, per drop and per message still in
   );
 });
 
-it("messagesOf counts a duplicated message once", () => {
-  always(
+it("messagesOf counts a duplicated message once", async () => {
+  await always(
     fc.property(traces, ({ sent, trace }) => {
       expect(messagesOf(trace)).toHaveLength(sent.length);
     }),

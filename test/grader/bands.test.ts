@@ -25,8 +25,8 @@ it("bandsOf groups scores if the maximum is large, but keeps full marks separate
   ]);
 });
 
-it("bandsOf returns at most 11 bands and counts every student", () => {
-  always(
+it("bandsOf returns at most 11 bands and counts every student", async () => {
+  await always(
     fc.property(fc.array(fc.nat(9), { minLength: 1, maxLength: 200 }), (distribution) => {
       const bands = bandsOf(distribution);
       expect(bands.length).toBeLessThanOrEqual(11);

@@ -1,5 +1,5 @@
 import type { ClassReport, Grade, Result } from "../../src/grader/index.ts";
-import { loadExercise, seedFor } from "../../src/judge/core/index.ts";
+import { loadExercise, maximumOf, seedFor } from "../../src/judge/core/index.ts";
 import { judged, solutionOf } from "../judge/core/bank.ts";
 import { reportOf } from "./fixtures.ts";
 
@@ -16,7 +16,7 @@ export const names = {
 const sentence = `onPrepare says "<img src=x onerror=window.hacked=1>" ]]> \u0007\uD800 & more\u202E.`;
 
 const acceptor = await loadExercise("acceptor");
-const of = acceptor.cases.reduce((sum, { points }) => sum + points, 0);
+const of = maximumOf(acceptor);
 const grade = (student: string, result: Result): Grade => ({ student, exercise: "acceptor", of, result });
 
 const verdictOn = (module: object): Extract<Result, { kind: "judged" }> => ({
@@ -31,6 +31,20 @@ const disqualified = { kind: "breaks the protocol", sentence } as const;
 export const right = grade(names.right, verdictOn(await solutionOf("acceptor")));
 export const wrong = grade(names.wrong, mistaken);
 export const absent = grade(names.absent, { kind: "not handed in" });
+
+/** A grade as release 0.6.0 stored it, of an acceptor that passes all checks but those whose names begin like this. */
+export function issued(failing: string, change: Record<string, unknown>): Grade {
+  const { verdict, ...result } = right.result as Extract<Result, { kind: "judged" }>;
+  const { rule: _, ...rest } = verdict;
+  const failed = { kind: "failed", finding: { sentence: "Wrong." } } as const;
+  const cases = verdict.cases.map(({ name, why, outcome }, index) => ({
+    name,
+    why,
+    of: [3, 2][index - 8] ?? 1,
+    outcome: name.startsWith(failing) ? failed : outcome,
+  }));
+  return { ...right, result: { ...result, verdict: { ...rest, cases, ...change } } };
+}
 
 /** A class in which everything happens, and everything that somebody wrote means harm. */
 export const six = reportOf(

@@ -9,7 +9,7 @@ import {
   type Grade,
 } from "../../src/grader/index.ts";
 import { textIn, pagesIn } from "./fixtures.ts";
-import { right, absent, six } from "./class-of-six.ts";
+import { right, absent, issued, six, wrong } from "./class-of-six.ts";
 const all = { points: right.of, of: right.of };
 
 const classOf = (
@@ -80,17 +80,9 @@ it("mergeReports rejects two gradings of the same students and suggests --compar
 
 describe("comparing two gradings", () => {
   const harm = "two different values are chosen";
-  const unsafe = failing("three acceptors choose", { harm, points: right.of / 2 });
-  const beforeTheCap = failing("three acceptors choose", { harm: undefined, points: right.of - 3 });
+  const unsafe = issued("three acceptors choose", { harm, points: right.of / 2 });
   const file = (sha256: string) => ({ path: "acceptor.ts", size: 1, sha256 });
 
-  function failing(name: string, change: Record<string, unknown>): Grade {
-    assert(right.result.kind === "judged");
-    const outcome = { kind: "failed", finding: { sentence: "Wrong." } } as const;
-    const { verdict } = right.result;
-    const cases = verdict.cases.map((one) => (one.name.startsWith(name) ? { ...one, outcome } : one));
-    return { ...right, result: { ...right.result, verdict: { ...verdict, cases, ...change } } };
-  }
   function graded(grade: Grade, { paxoslab = "0.2.0", course = null as string | null, sha256 = "a" } = {}) {
     const report = { ...classOf(7, { Bela: { ...grade, file: file(sha256) } }), paxoslab };
     return course === null ? report : withCourse(report, readCourse(course, "course.yaml"));
@@ -99,27 +91,29 @@ describe("comparing two gradings", () => {
     comparedWith(now, then).compared!.differences[0]!.because;
 
   it.each([null, "points: { acceptor: 20 }", "weights: { acceptor: { crashes and restarts: 5 } }"])(
-    "attributes a difference to the new cap on unsafe solutions, with the course file %s",
+    "attributes a difference to the earlier rule, with the course file %s",
     (course) => {
-      const [then, now] = [graded(beforeTheCap, { paxoslab: "0.1.0", course }), graded(unsafe, { course })];
-      expect(cause(then, now)).toMatch(/^unsafe solutions are capped now, which "unsafe: 100%"[^;]*$/);
-      expect(comparedWith(now, then).compared!.note).toBeUndefined();
+      const compared = comparedWith(graded(wrong, { course }), graded(unsafe, { course })).compared!;
+      expect(compared.differences[0]!.because).toBe(
+        "the earlier points were given by the rule of release 0.6 and earlier",
+      );
+      expect(compared.note).toContain("grade the whole class with one version");
     },
   );
 
-  it("with unsafe: 100%, every report has the points from before the cap", () => {
-    const course = "points: { acceptor: 20 }\nweights: { acceptor: { crashes and restarts: 5 } }";
-    const then = graded(beforeTheCap, { paxoslab: "0.1.0", course });
-    const now = graded(unsafe, { course: `${course}\nunsafe: 100%` });
-    expect(comparedWith(now, then).compared!.differences).toEqual([]);
-    for (const format of ["csv", "canvas", "junit", "gradescope", "markdown"] as const)
-      expect(textIn(now, format)).toBe(textIn(then, format));
-    expect(pagesIn(now).get("Bela.html")).toBe(pagesIn(then).get("Bela.html"));
-    // The verdict has lost nothing: without the rule, the cap is back.
-    expect(withCourse(now, readCourse(course, "course.yaml"))).toEqual(graded(unsafe, { course }));
+  it("a report says by which rule its points were given", () => {
+    const ownWork = { explanation: "Only your own work counts.", points: 4, of: 13 };
+    const rules = [wrong, unsafe, issued("refuses", { ownWork, points: 4 })].map(
+      (grade) => /Points by (.*)\./.exec(textIn(graded(grade), "markdown"))![1],
+    );
+    expect(rules).toEqual([
+      "the rule of release 0.7",
+      "the rule of release 0.6 and earlier",
+      'the rule of release 0.6 and earlier, with "scoring: own-work"',
+    ]);
   });
 
-  it("the points before the cap are reported beside the capped ones", () => {
+  it("a stored report has the points before the cap beside the capped ones", () => {
     const [header, row] = textIn(graded(unsafe), "csv")
       .trim()
       .split(/\r?\n/)
@@ -130,27 +124,29 @@ describe("comparing two gradings", () => {
       "points before cap",
     ]);
     expect(pagesIn(graded(unsafe, { course: "points: { acceptor: 20 }" })).get("Bela.html")).toContain(
-      "6.5 of 13 points (10 before the cap",
+      "The final grade is 10 of 20.",
     );
   });
 
   it("attributes a difference to a changed judge, file, seed or rule", () => {
-    const less = failing("refuses a prepare", { points: right.of - 1 });
+    const less = wrong;
+    assert(wrong.result.kind === "judged");
+    const reseeded = { ...wrong, result: { ...wrong.result, verdict: { ...wrong.result.verdict, seed: 1 } } };
     const stricter = comparedWith(graded(less), graded(right, { paxoslab: "0.1.0" }));
     expect(textIn(stricter, "markdown")).toContain(stricter.compared!.note);
     const adjusted = "adjust: [{ student: Bela, exercise: acceptor, points: -1, because: copied }]";
     expect([
       stricter.compared!.differences[0]!.because,
       cause(graded(right), graded(less, { sha256: "b", paxoslab: "0.3.0" })),
-      cause(graded(right), graded(failing("refuses a prepare", { points: right.of - 1, seed: 1 }))),
+      cause(graded(right), graded(reseeded)),
       cause(graded(unsafe, { course: "unsafe: 50%" }), graded(unsafe, { course: "unsafe: 25%" })),
       cause(graded(right, { course: "title: A" }), graded(right, { course: adjusted })),
       cause(graded(right), graded(right, { course: "points: { acceptor: 20 }" })),
     ]).toMatchInlineSnapshot(`
       [
-        "the checks that passed were worth 13 of 13, now 12 of 13, with another version of the judge",
+        "the checks that passed were worth 9.75 of 13, now 8.53 of 13, with another version of the judge",
         "another file was submitted",
-        "the checks that passed were worth 13 of 13, now 12 of 13, with another seed",
+        "the checks that passed were worth 9.75 of 13, now 8.53 of 13, with another seed",
         "the cap for unsafe solutions has changed",
         "newly applied: “copied”",
         "only one of the gradings had a course file",

@@ -121,11 +121,11 @@ describe("the Canvas export", () => {
     expect(notes).not.toContain("mpty cell");
   });
 
-  it("warns that empty cells erase manual scores, and has none for a single exercise", () => {
+  it("leaves out a student for whom an empty cell would erase a manual score, and has none for a single exercise", () => {
     const report = reportOf(graded("senbela_2", "acceptor", 13), graded("senbela_2", "proposer", null));
     const { text, notes } = fileOf(report, "canvas");
-    expect(uploadedToCanvas(text, typed, "proposer").get("2")!.grade).toBeNull();
-    expect(notes).toContain("Empty cells: 1 for proposer.");
+    expect(uploadedToCanvas(text, typed, "proposer").get("2")!.grade).toBe(80);
+    expect(notes).toContain("would delete a score in Canvas: senbela_2.");
     const alone = fileOf(reportOf(report.grades[1]!), "canvas");
     expect(uploadedToCanvas(alone.text, typed, "proposer").get("2")!.grade).toBe(80);
   });

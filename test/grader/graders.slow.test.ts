@@ -27,15 +27,15 @@ for (const isolation of isolations)
         expect(isPass(graded.verdict)).toBe(true);
       });
 
-      it("gives the stub less than a quarter of the points", async () => {
+      it("gives the stub no points", async () => {
         const { verdict } = await grade(stub);
-        expect(verdict.points).toBeLessThan(verdict.of / 4);
+        expect(verdict.points).toBe(0);
       });
 
-      it("gives partial credit if only onAccept has an infinite loop", async () => {
+      it("still runs the checks of onPrepare if onAccept has an infinite loop", async () => {
         const endless = right.replace("const { promised } = state;", "for (;;);");
         const { verdict } = await grade(endless);
-        expect(verdict.points).toBeGreaterThan(0);
+        expect(verdict.cases[0]!.outcome).toEqual({ kind: "passed" });
         expect(JSON.stringify(verdict)).toContain(
           "onAccept never ends, or takes far too long: no answer within 10 million loop iterations and calls",
         );

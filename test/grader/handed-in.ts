@@ -41,7 +41,7 @@ export const unusual: readonly (HandedIn & { readonly points: number })[] = [
     atLoad('import type { Stats } from "node:fs";\nexport type Mine = Stats;'),
   ),
   acceptor("thinks before each answer", 13, inCalls("for (let nth = 0; nth < 20_000; nth++);")),
-  acceptor("never ends one of its functions", 1, right.replace("const { promised } = state;", "for (;;);")),
+  acceptor("never ends one of its functions", 0, right.replace("const { promised } = state;", "for (;;);")),
   acceptor("never ends loading", 0, `for (;;);\n${right}`),
   acceptor("catches the end of an endless loop", 0, inCalls("try { for (;;); } catch {}")),
   acceptor("looks at the clock", 0, inCalls("Date.now();")),

@@ -14,10 +14,8 @@ describe.each(everybody)("reports for a submission that is $what", ({ student })
   it("the Gradescope report matches its schema, and the scores add up", () => {
     const results = parse(gradescopeResults, JSON.parse(textIn(onlyOf(student), "gradescope")));
     const sum = results.tests.reduce((total, { score }) => total + score, 0);
-    // A solution that is not safe gets half of the points at most.
-    const isSafe = !/^Capped at half of the points, /m.test(results.output ?? "");
-    expect(results.score).toBe(isSafe ? sum : Math.min(sum, right.of / 2));
-    expect(results.tests.reduce((total, test) => total + test.max_score, 0)).toBe(right.of);
+    expect(results.score).toBeCloseTo(sum, 6);
+    expect(results.tests.reduce((total, test) => total + test.max_score, 0)).toBeCloseTo(right.of, 6);
   });
 
   it("the Classroom 50 report matches its schema", () => {

@@ -1,5 +1,5 @@
 import { afterAll, afterEach, expect } from "vitest";
-import { catalogue, setOwnWorkRules } from "../../src/judge/core/catalogue.ts";
+import { catalogue, setScale } from "../../src/judge/core/catalogue.ts";
 
 // Unit tests share a process. An exercise that one file adds would fail another file, but only in some orders.
 afterAll(() => {
@@ -9,5 +9,5 @@ afterAll(() => {
 
 // A course that one test has loaded must not change the points in the next.
 afterEach(() => {
-  for (const { slug } of catalogue) setOwnWorkRules(slug, undefined);
+  for (const { slug } of catalogue) setScale(slug, undefined);
 });

@@ -1,6 +1,6 @@
 /**
  * Whole files as students would submit them, all model-made. The start of a file's name says how it has to be judged: `right-`
- * keeps all points, `wrong-` loses some without being capped, and `unsafe-` is capped.
+ * keeps all points, `wrong-` loses some but is safe, and `unsafe-` is not.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -40,9 +40,9 @@ async function feedbackProblems(
     const calls = callsOf(outcome);
     const problem = calls.length === 0 ? null : await pasteProblem(exercise, text, calls);
     if (problem !== null) problems.push(`the calls of “${name}” do not reproduce it: ${problem}`);
-    const isCapped = outcome.kind === "failed" && outcome.finding.costs === "half";
-    if (isCapped && calls.length === 0 && runOf(outcome) === null)
-      problems.push(`“${name}” caps the score without showing a run`);
+    const isUnsafe = outcome.kind === "failed" && outcome.finding.costs === "half";
+    if (isUnsafe && calls.length === 0 && runOf(outcome) === null)
+      problems.push(`“${name}” reports a violation without showing a run`);
   }
   return problems;
 }

@@ -7,11 +7,11 @@ import { encodeFrame, Incoming, readFrames } from "../../src/kernel/ipc.ts";
 import { folderOfTest } from "../support/folders.ts";
 import { always } from "../support/always.ts";
 
-it("readFrames delivers messages intact and in order, however the stream is chunked", () => {
+it("readFrames delivers messages intact and in order, however the stream is chunked", async () => {
   const messages = fc.array(fc.record({ text: fc.string({ unit: "grapheme" }), n: fc.nat() }), {
     maxLength: 5,
   });
-  always(
+  await always(
     fc.property(messages, fc.array(fc.nat(20), { maxLength: 20 }), (sent, sizes) => {
       const bytes = Buffer.concat(sent.map(encodeFrame));
       const received: unknown[] = [];

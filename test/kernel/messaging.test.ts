@@ -16,8 +16,8 @@ const session = "s";
 const anyContent = fc.dictionary(fc.string(), fc.jsonValue());
 
 describe("decode", () => {
-  it("inverts encode, including identities and buffers", () => {
-    always(
+  it("inverts encode, including identities and buffers", async () => {
+    await always(
       fc.property(
         anyContent,
         fc.array(fc.uint8Array()),
@@ -37,8 +37,8 @@ describe("decode", () => {
     );
   });
 
-  it("rejects a message in which any signed bit is flipped", () => {
-    always(
+  it("rejects a message in which any signed bit is flipped", async () => {
+    await always(
       fc.property(anyContent, fc.nat(), fc.nat(7), (content, where, bit) => {
         const frames = encode(newMessage("execute_request", session, content), key).map((frame) =>
           Buffer.from(frame),

@@ -1,12 +1,12 @@
-import { assert, type IRawProperty } from "fast-check";
+import { assert, type Property } from "fast-check";
 
 /** Campaigns try more examples: they set this variable to a multiplier. */
 export const moreExamples = "PAXOSLAB_MORE_EXAMPLES";
 
 /** Checks the property on random examples, the same ones in every run of the tests. Returns their number. */
-export function always<Example>(property: IRawProperty<Example, false>, examples = 100): number {
+export async function always<Example>(property: Property<Example>, examples = 100): Promise<number> {
   const numRuns = examples * Number(process.env[moreExamples] ?? 1);
-  assert(property, { seed: 1998, numRuns });
+  await assert(property, { seed: 1998, numRuns });
   return numRuns;
 }
 

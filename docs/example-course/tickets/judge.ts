@@ -18,6 +18,7 @@ export default {
     {
       name: "begins with 1",
       points: 1,
+      needs: ["goes on above the highest ticket"], // `return 1` would pass this check too.
       why: "The display at the counter begins with 1.",
       run: ({ nextTicket }) => (nextTicket([]) === 1 ? null : `The first ticket is ${nextTicket([])}.`),
     },

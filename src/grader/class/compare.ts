@@ -1,6 +1,6 @@
 /** The differences between two gradings of a class, each with its cause. */
 import { earnedPoints, type Verdict } from "../../judge/core/index.ts";
-import { isCap, isOwnWork, marksOf, pointsIn, timeText } from "./grades.ts";
+import { isCap, marksOf, pointsIn, ruleOf, timeText } from "./grades.ts";
 import type { ClassReport, Grade, Marks, Points } from "./schema.ts";
 
 /**
@@ -20,7 +20,9 @@ export function comparedWith(report: ClassReport, earlier: ClassReport): ClassRe
     const causes = then && now ? causesOf(then, now, isOtherVersion) : [];
     return [{ ...difference, ...(causes.length > 0 && { because: causes.join("; ") }) }];
   });
-  const hasOtherJudge = differences.some(({ because }) => because?.includes(otherJudge));
+  const hasOtherJudge = differences.some(({ because }) =>
+    [otherJudge, otherRule].some((cause) => because?.includes(cause)),
+  );
   return {
     ...report,
     compared: { seed: earlier.seed, differences, ...(hasOtherJudge && { note: otherJudgeNote }) },
@@ -36,6 +38,7 @@ const byKey = ({ grades }: ClassReport): ReadonlyMap<string, Grade> =>
 const countedPoints = (points: Points | null): number | null =>
   points?.of === 0 ? null : (points?.points ?? 0);
 
+const otherRule = "the earlier points were given by";
 const otherJudge = "another version of the judge";
 const otherJudgeNote =
   "The earlier report comes from another version of paxoslab, whose judge ran different checks. " +
@@ -43,7 +46,7 @@ const otherJudgeNote =
 
 /** The reasons why two grades differ, derived only from the grades themselves. */
 function causesOf(then: Grade, now: Grade, isOtherVersion: boolean): readonly string[] {
-  const causes = [...causesInVerdict(then, now, isOtherVersion), ...causesInCap(then, now)];
+  const causes = [...causesInVerdict(then, now, isOtherVersion), ...causesInRule(then, now)];
   if ((then.marks === undefined) !== (now.marks === undefined))
     return [...causes, "only one of the gradings had a course file"];
   if (now.marks === undefined) return causes;
@@ -58,6 +61,7 @@ function causesInVerdict(then: Grade, now: Grade, isOtherVersion: boolean): read
     return then.result.kind === now.result.kind ? [] : [`was ${then.result.kind}, is now ${now.result.kind}`];
   if (outcomesOf(before) === outcomesOf(after)) return [];
   if (then.file && now.file && then.file.sha256 !== now.file.sha256) return ["another file was submitted"];
+  if (before.rule !== after.rule) return [];
   const suspects = [
     ...(isOtherVersion ? [otherJudge] : []),
     ...(before.seed === after.seed ? [] : ["another seed"]),
@@ -67,41 +71,25 @@ function causesInVerdict(then: Grade, now: Grade, isOtherVersion: boolean): read
   return [suspects.length === 0 ? checks : `${checks}, with ${suspects.join(" or ")}`];
 }
 
-function causesInCap(then: Grade, now: Grade): readonly string[] {
-  if (isOwnWork(then) || isOwnWork(now)) return causesInScoring(verdictOf(then), verdictOf(now));
-  const [before, after] = [capOf(then), capOf(now)];
-  if (before === after) return [];
-  if (after === null) return ["the cap for unsafe solutions no longer applies"];
-  if (before !== null) return ["the cap for unsafe solutions has changed"];
-  return verdictOf(then)?.harm === undefined
-    ? ['unsafe solutions are capped now, which "unsafe: 100%" in the course file turns off']
-    : ["the cap for unsafe solutions now applies"];
-}
-
-function causesInScoring(before: Verdict | null, after: Verdict | null): readonly string[] {
+function causesInRule(then: Grade, now: Grade): readonly string[] {
+  const [before, after] = [verdictOf(then), verdictOf(now)];
   if (before === null || after === null) return [];
-  if (before.ownWork === undefined) return ['the course now has "scoring: own-work"'];
-  if (after.ownWork === undefined) return ['the course no longer has "scoring: own-work"'];
-  return outcomesOf(before) === outcomesOf(after) && before.points !== after.points
-    ? ["the share for unsafe solutions, or what the stub passes, has changed"]
-    : [];
-}
-
-/** The percentage at which the grade was capped, by the course or by the judge; null if no cap cost points. */
-function capOf(grade: Grade): number | null {
-  const { judged, of, changes } = marksOf(grade);
-  const cap = changes.find(isCap);
-  if (cap !== undefined) return Math.round((100 * (judged + cap.points)) / of);
-  const verdict = verdictOf(grade);
-  if (verdict === null || verdict.points >= earnedPoints(verdict)) return null;
-  return Math.round((100 * verdict.points) / verdict.of);
+  if (ruleOf(before) !== ruleOf(after)) return [`${otherRule} ${ruleOf(before)}`];
+  const capOf = (grade: Grade): string | undefined => marksOf(grade).changes.find(isCap)?.because;
+  const isSame =
+    capOf(then) === capOf(now) &&
+    (outcomesOf(before) !== outcomesOf(after) || before.points === after.points);
+  return isSame ? [] : ["the cap for unsafe solutions has changed"];
 }
 
 const verdictOf = ({ result }: Grade): Verdict | null => (result.kind === "judged" ? result.verdict : null);
 
 /** A fingerprint of a verdict's outcomes. It omits the names of the checks, which another version may have reworded. */
 const outcomesOf = ({ cases, disqualified }: Verdict): string =>
-  JSON.stringify([disqualified === null, cases.map(({ of, outcome }) => [of, outcome.kind === "passed"])]);
+  JSON.stringify([
+    disqualified === null,
+    cases.map(({ of, credit, outcome }) => [of, credit, outcome.kind === "passed"]),
+  ]);
 
 function causesInRules(then: Grade, now: Grade): readonly string[] {
   const [before, after] = [marksOf(then), marksOf(now)];
@@ -112,6 +100,7 @@ function causesInRules(then: Grade, now: Grade): readonly string[] {
   return [
     before.of !== after.of && before.of > 0 && after.of > 0 && "the maximum has changed",
     isJudged &&
+      verdictOf(then)!.rule === verdictOf(now)!.rule &&
       before.of === after.of &&
       before.cases?.join() !== after.cases?.join() &&
       "the weights have changed",

@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import { inCourse, loadExercise, withoutOwnWork } from "../../judge/core/index.ts";
+import { catalogued, loadExercise, onScale } from "../../judge/core/index.ts";
 import { version } from "../../platform/runtime/index.ts";
 import type { Graders, Submission } from "../graders.ts";
 import { findSubmissions, type IntakeOptions } from "../intake/class.ts";
@@ -41,6 +41,8 @@ export interface ClassOptions {
   /** Grades only shard `index` of `count`, numbered from 0. */
   readonly shard?: { readonly index: number; readonly count: number };
   readonly verdicts: VerdictFile;
+  /** The submissions, by their students' names, whose stored verdicts are not used. */
+  readonly again?: readonly string[];
   /** The stub and the published solution of each exercise. Without them, grades get no `likeness`. */
   readonly given?: ExerciseTexts;
   /** Stops the grading without a report. */
@@ -255,7 +257,8 @@ function noteOf({ text, note = "" }: HandedIn & { readonly kind: "text" }, resul
   const claimed = claimedPoints(text);
   if (claimed === null || result.kind !== "judged") return note;
   // The student may have checked the file without the course.
-  if ([result.verdict, withoutOwnWork(result.verdict)].some(({ points }) => points === claimed)) return note;
+  const inCourse = onScale(result.verdict, catalogued(result.verdict.exercise).scale ?? {});
+  if ([result.verdict, inCourse].some(({ points }) => points === claimed)) return note;
   return `${note} The file's last line records ${claimed} points, but the grader uses different test inputs, and only its points count.`.trim();
 }
 
@@ -268,26 +271,25 @@ async function resultOf(student: string, handedIn: HandedIn, options: ClassOptio
     case "text": {
       const { exercise, text } = handedIn;
       const seed = studentSeed(options.seed, student, exercise);
-      const result = await storedOrJudged({ exercise, text, seed }, options);
-      return result.kind === "judged"
-        ? { ...result, verdict: inCourse(inOwnFile(result.verdict, handedIn)) }
-        : result;
+      const result = await storedOrJudged(student, { exercise, text, seed }, options);
+      return result.kind === "judged" ? { ...result, verdict: inOwnFile(result.verdict, handedIn) } : result;
     }
   }
 }
 
 async function storedOrJudged(
+  student: string,
   submission: Submission,
-  { graders, verdicts, isolation, signal }: ClassOptions,
+  { graders, verdicts, isolation, signal, again }: ClassOptions,
 ): Promise<Result> {
   const key = keyOf(submission, isolation);
-  const known = verdicts.known(key);
+  const known = again?.includes(student) ? undefined : verdicts.known(key);
   if (known !== undefined) return { kind: "judged", ...known };
   try {
     const graded = await graders.grade(submission);
     // Ctrl-C in a terminal also kills the sandboxes, so a verdict reached after it may be wrong and must not be stored.
     signal?.throwIfAborted();
-    await verdicts.note(key, graded);
+    if (!graded.wasCutShort) await verdicts.note(key, graded);
     return { kind: "judged", verdict: graded.verdict, isolation: graded.isolation };
   } catch (error) {
     if (!(error instanceof Error) || error instanceof VerdictsNotWritten || signal?.aborted === true)

@@ -1,11 +1,18 @@
-import { earnedPoints, loadedExercise, roundPoints } from "../../judge/core/index.ts";
+import {
+  earnedPoints,
+  loadedExercise,
+  maximumOf as maximumOfExercise,
+  onScale,
+  roundPoints,
+  type Verdict,
+} from "../../judge/core/index.ts";
 import { formatCount } from "../../text/index.ts";
 import type { Change, ClassReport, Grade, Marks, Points } from "./schema.ts";
 
 /** The maximum points for an exercise, taken from another row of the report or else from its judge. */
 export function maxPoints(slug: string, grades: readonly Grade[]): number {
   const row = grades.find(({ exercise }) => exercise === slug);
-  return row?.of ?? loadedExercise(slug).cases.reduce((sum, { points }) => sum + points, 0);
+  return row?.of ?? maximumOfExercise(loadedExercise(slug));
 }
 
 /** The grades of each student, in the order of the report. */
@@ -18,19 +25,24 @@ export function pointsOf({ result }: Grade): number {
   return result.kind === "judged" ? result.verdict.points : 0;
 }
 
-/** The judge's points before the cap for unsafe solutions. */
-export const uncappedPointsOf = ({ result }: Grade): number =>
-  result.kind === "judged" ? earnedPoints(result.verdict) : 0;
+/** The judge's points before the cap for unsafe solutions, which only verdicts of release 0.6 and earlier have. */
+export const uncappedPointsOf = (grade: Grade): number =>
+  grade.result.kind === "judged" && isOfOldRule(grade) ? earnedPoints(grade.result.verdict) : pointsOf(grade);
 
-/**
- * The judge's points from which the course's points are computed. If the course has its own weights, these are the uncapped
- * points, because weights are applied before the cap for unsafe solutions.
- */
-export const basisOf = (grade: Grade): number =>
-  grade.marks?.cases === undefined || isOwnWork(grade) ? pointsOf(grade) : uncappedPointsOf(grade);
+export const isOfOldRule = ({ result }: Grade): boolean =>
+  result.kind === "judged" && result.verdict.rule === undefined;
 
-export const isOwnWork = ({ result }: Grade): boolean =>
-  result.kind === "judged" && result.verdict.ownWork !== undefined;
+/** The rule that gave a verdict its points, as a noun phrase. */
+export function ruleOf({ rule, ownWork }: Verdict): string {
+  if (rule !== undefined) return "the rule of release 0.7";
+  return `the rule of release 0.6 and earlier${ownWork === undefined ? "" : ', with "scoring: own-work"'}`;
+}
+
+/** The verdict as its student reads it, on the course's scale. */
+export function shownVerdict(verdict: Verdict, { marks }: Grade): Verdict {
+  if (marks === undefined || marks.of === 0 || verdict.rule === undefined) return verdict;
+  return onScale(verdict, { of: marks.of, ...(marks.cases && { weights: marks.cases }) });
+}
 
 /** Whether a change is the course's cap for an unsafe solution. In stored reports, only its reason identifies it. */
 export const isCap = ({ because }: Change): boolean => /^at most [\d.]+% of the points, since /.test(because);
@@ -75,12 +87,14 @@ export function problemOf({ exercise, result }: Grade): string | null {
 const maxLeftoversShown = 5;
 
 /** Names the files and statuses that a grade does not take into account; null if there are none. */
-export function leftoversText({ leftovers = [], of }: Grade): string | null {
+export function leftoversText({ leftovers = [], of, marks }: Grade): string | null {
+  const maximum = marks?.of ?? of;
   const names = leftovers
     .filter(({ kind, isCommon }) => kind !== "version" && !isCommon)
     .sort((a, b) => Number(a.kind === "file") - Number(b.kind === "file"))
     .map(({ kind, name, points }) => {
-      if (kind === "rival") return `${name} (the checks give it ${points} of ${of})`;
+      if (kind === "rival")
+        return `${name} (the checks give it ${roundPoints((points! * maximum) / of)} of ${maximum})`;
       return kind === "file" ? name : `the status “${name}”`;
     });
   if (names.length === 0) return null;
@@ -99,9 +113,14 @@ export function classSeedsText(report: ClassReport): string {
   return `Seeds: ${report.exercises.map((exercise, index) => `${exercise} ${seeds[index]}`).join(", ")}`;
 }
 
-/** The footer of a human-readable report, with the seeds and the isolation that were used. */
-export const gradingText = (report: ClassReport): string =>
-  `${classSeedsText(report)}; isolation: ${isolationsOf(report).join(", ") || "nothing was run"}.`;
+/** The footer of a human-readable report, with the seeds, the isolation and the rule that were used. */
+export function gradingText(report: ClassReport): string {
+  const rules = new Set(
+    report.grades.flatMap(({ result }) => (result.kind === "judged" ? ruleOf(result.verdict) : [])),
+  );
+  const points = rules.size === 0 ? "" : ` Points by ${[...rules].join(", and by ")}.`;
+  return `${classSeedsText(report)}; isolation: ${isolationsOf(report).join(", ") || "nothing was run"}.${points}`;
+}
 
 /**
  * Adds the rows of students who have handed in nothing for an exercise.
@@ -201,15 +220,9 @@ export const changesText = (grade: Grade): string =>
 /** Explains the final points; null if they are the judge's. */
 export function marksText(grade: Grade): string | null {
   if (grade.marks === undefined) return null;
-  const { judged, of, points, cases } = grade.marks;
-  const [basis, uncapped] = [basisOf(grade), uncappedPointsOf(grade)];
-  const isOther = cases !== undefined || of !== grade.of || judged !== basis;
-  const cap =
-    basis < uncapped && !isOwnWork(grade) ? ` (${uncapped} before the cap for unsafe solutions)` : "";
-  const where = cases !== undefined ? "with the weights of this course" : "in this course";
-  const scaled = isOther ? `, which is ${judged} of ${of} ${where}` : "";
+  const { judged, of, points } = grade.marks;
   const changes = changesText(grade);
-  return `${isOwnWork(grade) ? "The work beyond the stub earned" : "The checks gave"} ${basis} of ${grade.of} points${cap}${scaled}.${changes === "" ? "" : ` Adjustments: ${changes}.`} The final grade is ${points} of ${of}.`;
+  return `The checks gave ${judged} of ${of} points.${changes === "" ? "" : ` Adjustments: ${changes}.`} The final grade is ${points} of ${of}.`;
 }
 
 const formatSigned = (points: number): string => {

@@ -1,8 +1,21 @@
 /** Decides which grades the instructor has to review. The course's rules, if any, must have been applied to them. */
+import { createHash } from "node:crypto";
 import { catalogued, type Outcome, type Verdict } from "../../judge/core/index.ts";
 import { attemptsOf } from "./attempts.ts";
 import { marksOf, roundPoints } from "./grades.ts";
 import type { Attempt, ClassReport, Grade } from "./schema.ts";
+
+/** Identifies what a student has handed in for an exercise, so that a review holds for nothing else. */
+export function digestOf(grade: Grade): string {
+  const attempts = attemptsOf(grade).map(
+    ({ file, result }) => file?.sha256 ?? (result.kind === "not readable" ? result.sentence : ""),
+  );
+  const others = (grade.leftovers ?? []).map(({ name, sha256 }) => sha256 ?? name);
+  return createHash("sha256")
+    .update([...attempts, ...others].sort().join())
+    .digest("hex")
+    .slice(0, 8);
+}
 
 const isSettled = ({ marks }: Grade): boolean => marks?.of === 0 || marks?.decision !== undefined;
 
@@ -80,7 +93,7 @@ function namesForbiddenGlobal(sentence: string): boolean {
   );
 }
 
-/** The exception or endless loop that has failed most checks, unless the solution is listed for another problem with its verdict. */
+/** The missing name, or the exception or endless loop that has failed most checks, unless the solution is listed for another problem with its verdict. */
 export function whyCrashed(grade: Grade): string | undefined {
   if ((whyUnchecked(grade) ?? whyRefused(grade)) !== undefined) return undefined;
   const [reason] = relevantAttempts(grade).flatMap(({ result, doubt, isStub }) =>
@@ -91,16 +104,18 @@ export function whyCrashed(grade: Grade): string | undefined {
 
 function decisiveCrashIn({ exercise, cases }: Verdict): string | null {
   const { isProject } = catalogued(exercise);
-  // A project's failed stage also costs all the stages after it.
+  // The stages after a project's failed one do not say why their scenarios fail.
   const skipped = isProject ? cases.filter(({ outcome }) => outcome.kind === "not run").length : 0;
   const crashes = cases.flatMap(({ outcome }) => crashIn(outcome) ?? []);
   const same = [...Map.groupBy(crashes, ({ cause }) => cause).values()].find(
-    ({ length }) => length + skipped > cases.length / 2,
+    ([first, ...others]) => first!.cause === undefinedName || 1 + others.length + skipped > cases.length / 2,
   );
   if (same === undefined) return null;
   const [plainest] = same.map(({ sentence }) => sentence).sort((a, b) => a.length - b.length);
   return `In ${same.length + skipped} of ${cases.length} ${isProject ? "stages" : "checks"}: ${plainest}`;
 }
+
+const undefinedName = "undefined name";
 
 /** What a stub, or a student, throws in place of code that is still to be written. */
 const placeholder = /^(?!TypeError).*(?:\bto ?do\b|implement|not (?:yet|written|done)|\bstub\b|your code)/i;
@@ -116,7 +131,7 @@ function crashIn(outcome: Outcome): { readonly cause: string; readonly sentence:
   const [, error] = / (?:throws:|threw) (.+?)(?: \(.*line \d+\))?$/.exec(sentence) ?? [];
   if (error === undefined || placeholder.test(error)) return null;
   // One forgotten import can leave several names undefined.
-  return { cause: error.startsWith("ReferenceError") ? "undefined name" : error, sentence };
+  return { cause: error.startsWith("ReferenceError") ? undefinedName : error, sentence };
 }
 
 /** The errors with which the grader has failed on a grade, unless its points no longer depend on a verdict. */

@@ -44,6 +44,8 @@ export interface Member {
   readonly recorded?: readonly RecordedGrade[];
   /** Set if the row comes from Moodle's grading worksheet, whose numbers are specific to one assignment. */
   readonly isOfMoodle?: true;
+  /** Set if the row comes from Canvas's gradebook, with its assignments. */
+  readonly isOfCanvas?: true;
   /** The headers of columns that contain a time but are not recognised. */
   readonly unreadTimes?: readonly string[];
 }
@@ -186,7 +188,7 @@ function cellsOf(row: readonly string[], roles: readonly (Role | null)[], titles
   // Canvas puts each assignment's number behind its title.
   const inCanvas = titles.flatMap((title, index) => {
     const [assignment, text = ""] = [/^(.+) \(\d+\)$/.exec(title)?.[1], row[index]];
-    return assignment === undefined || isBlank(text) ? [] : { assignment, text };
+    return assignment === undefined ? [] : { assignment, text };
   });
   return {
     ...identity,
@@ -257,7 +259,10 @@ export function memberOf({
     transliterated(text),
   ]);
   const isOfMoodle = (participant !== "" || maximum !== "") && digits !== null;
-  const recorded = isOfMoodle && !isBlank(grade) ? [{ text: grade, comment }] : inCanvas;
+  const recorded =
+    isOfMoodle && !isBlank(grade)
+      ? [{ text: grade, comment }]
+      : inCanvas.filter(({ text }) => !isBlank(text));
   return {
     student: digits === null || fullName === digits ? fullName : `${fullName}_${digits}`,
     names: [...new Set(names.map(normalizedName))].filter((text) => text !== ""),
@@ -277,6 +282,7 @@ export function memberOf({
     ...(parsePoints(maximum) > 0 && { maximum: parsePoints(maximum) }),
     ...(studentNumber !== "" && { studentNumber }),
     ...(recorded.length > 0 && { recorded }),
+    ...(inCanvas.length > 0 && { isOfCanvas: true }),
     ...(isOfMoodle && { isOfMoodle, ...(isWrittenTime(due) && { dueAt: due }) }),
     ...(unreadTimes.length > 0 && { unreadTimes }),
   };

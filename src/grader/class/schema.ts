@@ -31,6 +31,7 @@ export const judged = {
   verdict: object({
     exercise: slug,
     seed: v.number(),
+    rule: v.optional(v.literal("needs")),
     points: v.number(),
     of: v.number(),
     cases: list(object({ name: v.string(), why: v.string(), of: v.number(), outcome })),
@@ -55,7 +56,7 @@ const marks = object({
   /** The judge's points on the scale of the course. */
   judged: v.number(),
   of: v.number(),
-  /** The weight of each check, if the course overrides the judge's weights. */
+  /** What each check is worth, if the course overrides the judge's weights. */
   cases: v.exactOptional(list(v.number())),
   /** The points added or subtracted, with reasons. */
   changes: list(object({ points: v.number(), because: v.string() })),
@@ -69,6 +70,8 @@ const marks = object({
   uncertainTime: optionalText,
   /** Whether the instructor has set the points, or has confirmed them with an adjustment of 0. */
   decision: v.exactOptional(v.picklist(["set", "confirmed"])),
+  /** The adjustment that does not apply, because it is about an earlier submission. */
+  outdated: optionalText,
   /** The final points. */
   points: v.number(),
 });

@@ -14,7 +14,7 @@ export class VerdictsNotWritten extends Error {
   override readonly name = "VerdictsNotWritten";
 }
 
-type StoredVerdict = Omit<Graded, "took">;
+type StoredVerdict = Pick<Graded, "verdict" | "isolation">;
 
 /** Stores each verdict as one line, so that an interrupted run can continue. Incomplete lines are ignored. */
 export class VerdictFile {
@@ -59,7 +59,8 @@ export class VerdictFile {
   }
 
   known(key: string): StoredVerdict | undefined {
-    return this.#known.get(key);
+    const stored = this.#known.get(key);
+    return stored?.verdict.rule === undefined ? undefined : stored;
   }
 
   /** Resolves when the verdict is on disk. @throws VerdictsNotWritten */

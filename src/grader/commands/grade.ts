@@ -17,7 +17,7 @@ export function addGradeCommand(program: Command): void {
     )
     .option(
       "--exercise <slug...>",
-      "the exercises to grade or, with --from, to report (default: every exercise that has a submission)",
+      "the exercises to grade or, with --from, to report (default: those that the class has submitted)",
     )
     .addOption(new Option("--format <name>", "report format").choices(formats).default("markdown"))
     .option(
@@ -119,6 +119,12 @@ export function addSemesterCommands(program: Command): void {
         "--from <report...>",
         "take the verdicts from the JSON reports of all shards instead of judging",
       ).conflicts("shard"),
+    )
+    .addOption(
+      new Option(
+        "--again <student>",
+        "judge the submission with this in its name again, even if it has not changed",
+      ).conflicts(["shard", "from"]),
     )
     .option("--allow-weak-isolation", weakIsolation)
     .action(async (name: string, flags: SemesterFlags) => {

@@ -2,14 +2,13 @@
  * Course files and stored reports refer to an exercise's checks by name, and the names have changed since release 0.2.0.
  * released-checks.json lists the names of that release, and under `nameIn040` each name of release 0.4.0 that has changed since.
  *
- * Invariant: a check keeps its position and its points when it is renamed, so the position links its two names.
+ * Invariant: a check keeps its position when it is renamed, and new checks come last, so the position links its two names.
  */
 import { loadedExercise, type CaseResult, type Verdict } from "../../judge/core/index.ts";
 import table from "./released-checks.json" with { type: "json" };
 
 interface Check {
   readonly name: string;
-  readonly points: number;
   readonly isRun?: boolean;
   readonly nameIn040?: string;
 }
@@ -21,13 +20,12 @@ const releasedChecks = (exercise: string): readonly Check[] =>
   released.get(exercise) ?? loadedExercise(exercise).cases;
 
 const checksIn040 = (exercise: string): readonly Check[] =>
-  loadedExercise(exercise).cases.map(({ name, points }, index) => ({
+  loadedExercise(exercise).cases.map(({ name }, index) => ({
     name: released.get(exercise)?.[index]?.nameIn040 ?? name,
-    points,
   }));
 
 /** The position of each check of a verdict among today's checks, or -1 for one that only a release before 0.2.0 had. */
-export function positionsOf(exercise: string, cases: readonly CaseResult[]): readonly number[] {
+function positionsOf(exercise: string, cases: readonly CaseResult[]): readonly number[] {
   const fits = (checks: readonly Check[]): boolean =>
     cases.every(({ name }, index) => name === checks[index]?.name);
   const checks =
@@ -35,25 +33,28 @@ export function positionsOf(exercise: string, cases: readonly CaseResult[]): rea
   return cases.map(({ name }) => checks.findIndex((check) => check.name === name));
 }
 
+/** A course's weight for each check, or null where it keeps the judge's. */
+export type Weights = readonly (number | null)[];
+
 /**
- * The weight of each of today's checks.
+ * The course's weights for today's checks.
  *
  * @param written the weights in the course file, each keyed by a substring of a check's name.
  * @throws RangeError if a substring does not identify exactly one check, or if all weights are 0.
  */
-export function weightsFor(exercise: string, written: ReadonlyMap<string, number>): readonly number[] {
-  const weights = loadedExercise(exercise).cases.map(({ points }) => points);
+export function weightsFor(exercise: string, written: ReadonlyMap<string, number>): Weights {
+  const { cases } = loadedExercise(exercise);
+  const weights = cases.map((): number | null => null);
   for (const [part, weight] of written) weights[indexOfCheck(part, exercise)] = weight;
-  if (weights.some((weight) => weight > 0)) return weights;
+  if (cases.some(({ points }, index) => (weights[index] ?? points) > 0)) return weights;
   throw new RangeError(`weights of ${exercise}: at least one check must count.`);
 }
 
-/** The weight of each check of a verdict. A check that no longer exists keeps its own points. */
+/** The same for the checks of a verdict, which may come from another release. */
 export const weightsIn = (
   { exercise, cases }: Pick<Verdict, "exercise" | "cases">,
-  weights: readonly number[],
-): readonly number[] =>
-  positionsOf(exercise, cases).map((position, index) => weights[position] ?? cases[index]!.of);
+  weights: Weights,
+): Weights => positionsOf(exercise, cases).map((position) => weights[position] ?? null);
 
 /**
  * Finds the check whose name contains `part`. The released names are tried first, so that an existing course file
@@ -62,7 +63,11 @@ export const weightsIn = (
 function indexOfCheck(part: string, exercise: string): number {
   const { cases } = loadedExercise(exercise);
   const [before, now] = [matches(part, releasedChecks(exercise)), matches(part, cases)];
-  const unique = [before, matches(part, checksIn040(exercise)), now].find((indices) => indices.length === 1);
+  const older = (indices: readonly number[]): readonly number[] =>
+    indices.filter((index) => index < releasedChecks(exercise).length);
+  const unique = [before, older(matches(part, checksIn040(exercise))), older(now), now].find(
+    (indices) => indices.length === 1,
+  );
   if (unique !== undefined) return unique[0]!;
   const candidates = now.length > 0 ? now : before;
   const listed = cases.filter((_, index) => candidates.length === 0 || candidates.includes(index));

@@ -40,8 +40,8 @@ export interface Course extends TimeSettings {
   readonly exercises: readonly string[];
   /** The exercises whose solutions are hidden from learners. */
   readonly hiddenSolutions: readonly string[];
-  /** Whether the points count only what goes beyond the stub: `scoring: own-work`. */
-  readonly isOwnWork: boolean;
+  /** What the instructor should know about keys that no longer affect new grades. */
+  readonly notes: readonly string[];
   /** The points of exercises, if they differ from the judge's. */
   readonly points: ReadonlyMap<string, number>;
   /** The homework assignments of a semester, in the order of the file. */
@@ -55,10 +55,7 @@ export interface Course extends TimeSettings {
   readonly extensions: readonly Extension[];
   /** For each exercise with custom weights, the weight of each check, keyed by a part of its name. */
   readonly weights: ReadonlyMap<string, ReadonlyMap<string, number>>;
-  /**
-   * The maximum share of an exercise's points for an unsafe solution, which is one that fails in a run of the whole
-   * protocol.
-   */
+  /** The cap for unsafe solutions in verdicts of release 0.6 and earlier, as a share of the points. */
   readonly unsafe: ReadonlyMap<string, number>;
   readonly adjust: readonly Adjustment[];
   /** Exercises that do not count for individual students. */
@@ -108,11 +105,20 @@ function parseHiddenSolutions(value: unknown): readonly string[] {
   return value.map(String);
 }
 
-function parseScoring(value: unknown): boolean {
-  if (value === undefined || value === "own-work") return value !== undefined;
-  throw new RangeError(
-    'scoring must be "own-work". To give each check that passes its points, leave it out.',
-  );
+/** The keys that chose a rule for points before there was only one. */
+function notesOn({ scoring, unsafe }: Fields, file: string): readonly string[] {
+  const rule =
+    "there is one rule for points, under which doing nothing earns none and an unsafe solution at most three quarters (docs/upgrading.md)";
+  return [
+    ...(scoring === undefined
+      ? []
+      : [
+          `"scoring" in ${file} has no effect any more, so delete it: ${rule}. Stored grades stay as they are.`,
+        ]),
+    ...(unsafe === undefined
+      ? []
+      : [`"unsafe" in ${file} applies only to grades that an earlier release has stored: ${rule}.`]),
+  ];
 }
 
 function parseTitle(value: unknown): string {
@@ -154,7 +160,7 @@ export const readCourse = (text: string, file: string, allowsUnknownWords = fals
       title: title === undefined ? null : parseTitle(title),
       exercises: parseFolders(exercises),
       hiddenSolutions: parseHiddenSolutions(fields["hideSolutions"] ?? []),
-      isOwnWork: parseScoring(fields["scoring"]),
+      notes: notesOn(fields, file),
       points: new Map(
         Object.entries(byExercise(points, "points")).map(([slug, value]) => [slug, parsePoints(value, slug)]),
       ),

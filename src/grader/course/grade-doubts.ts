@@ -2,6 +2,7 @@
 import { isMarked, leftoversText, marksOf, pointsText, roundPoints } from "../class/grades.ts";
 import { openForeignGrades } from "../class/foreign-grades.ts";
 import {
+  digestOf,
   failuresOf,
   hasOpenLeftovers,
   isOpenToReview,
@@ -13,8 +14,8 @@ import type { Grade } from "../class/schema.ts";
 import type { Course } from "./course.ts";
 import type { Doubt, InputPaths } from "./doubts.ts";
 
-const adjustmentFor = ({ student, exercise }: Grade, amount: string): string =>
-  `- { student: ${JSON.stringify(student)}, exercise: ${exercise}, ${amount}, because: reviewed }`;
+const adjustmentFor = (grade: Grade, amount: string): string =>
+  `- { student: ${JSON.stringify(grade.student)}, exercise: ${grade.exercise}, ${amount}, because: reviewed, reviewed: ${digestOf(grade)} }`;
 
 /** Lists the grades that rest on a guess, or that the platform contradicts. */
 export function doubtsAboutGrades(grades: readonly Grade[], paths: InputPaths): readonly Doubt[] {
@@ -41,13 +42,17 @@ export function doubtsAboutGrades(grades: readonly Grade[], paths: InputPaths): 
         "Clear the grade there and download its table again",
       (grade) => (foreign.has(grade) ? grade.foreignGrade : undefined),
     ),
+    ...list(
+      "These submissions have changed since you reviewed them, so their entries no longer apply. Delete the entries",
+      ({ marks }) => marks?.outdated,
+    ),
     ...list("No check ran on these submissions. Correct the files and grade again", whyUnchecked),
     ...list(
       "These submissions have lost points because they use something that the sandbox forbids. Correct the files and grade again",
       whyRefused,
     ),
     ...list(
-      "These submissions fail most checks because of one exception or endless loop, which may be a mere slip. Correct the files and grade again",
+      "These submissions fail checks because of a missing import, or most checks because of one exception or endless loop, which may be a mere slip. Correct the files and grade again",
       whyCrashed,
     ),
     ...list("These submissions are the unchanged stub. Replace the files and grade again", (grade) =>

@@ -30,6 +30,8 @@ export interface Adjustment {
   readonly kind: "signed" | "unsigned" | "bonus" | "set";
   readonly points: number;
   readonly because: string;
+  /** The digest of the submission that was reviewed. The entry applies to no other. */
+  readonly reviewed?: string;
 }
 
 /** The parts of the course to which an entry may refer. */
@@ -76,7 +78,7 @@ export function parseExtension(value: unknown, where: string, known: CourseConte
 
 export function parseAdjustment(value: unknown, where: string): Adjustment {
   const amounts = ["points", "set", "bonus"] as const;
-  const fields = fieldsOf(value, where, ["student", "exercise", ...amounts, "because"]);
+  const fields = fieldsOf(value, where, ["student", "exercise", ...amounts, "because", "reviewed"]);
   const text = (key: string): string => requireString(fields, key, where);
   const [student, exercise, because] = [text("student"), text("exercise"), text("because")];
   requireKnown(exercise, slugs(), "exercise", where);
@@ -84,14 +86,21 @@ export function parseAdjustment(value: unknown, where: string): Adjustment {
   if (key === undefined || other !== undefined)
     throw new RangeError(`${where} needs exactly one of "points", "set" and "bonus".`);
   const points = parseNumber(text(key));
+  const entry = {
+    student,
+    exercise,
+    points,
+    because,
+    ...("reviewed" in fields && { reviewed: text("reviewed") }),
+  };
   if (key !== "points") {
-    if (points >= 0) return { student, exercise, kind: key, points, because };
+    if (points >= 0) return { ...entry, kind: key };
     throw new RangeError(`${key} in ${where} must be a number that is not negative, for example 10.`);
   }
   if (Number.isNaN(points))
     throw new RangeError(`points in ${where} must be a number, for example +2 or -1.5.`);
   const isSigned = points <= 0 || text(key).startsWith("+");
-  return { student, exercise, kind: isSigned ? "signed" : "unsigned", points, because };
+  return { ...entry, kind: isSigned ? "signed" : "unsigned" };
 }
 
 export function parseDecision(value: unknown, where: string, known: CourseContext): Decision {

@@ -1,20 +1,15 @@
-import {
-  earnedPoints,
-  unsafeShare,
-  withoutOwnWork,
-  withOwnWork,
-  type Verdict,
-} from "../../judge/core/index.ts";
+import { onScale, type Verdict } from "../../judge/core/index.ts";
 import { attemptsOf, withAttempts } from "../class/attempts.ts";
-import { roundPoints, pointsOf } from "../class/grades.ts";
+import { isOfOldRule, roundPoints } from "../class/grades.ts";
+import { digestOf } from "../class/review.ts";
 import type { Change, ClassReport, Grade, Marks } from "../class/schema.ts";
 import type { Member } from "../class/roster.ts";
 import { withRoster } from "../class/with-roster.ts";
-import { failedRunOf, weightsFor, weightsIn } from "./checks.ts";
+import { weightsFor, weightsIn, type Weights } from "./checks.ts";
 import type { Course } from "./course.ts";
 import { inFile } from "./fields.ts";
+import { issuedWorth, type Worth } from "./issued.ts";
 import { chooseAttempts, dayOrderOf, type LateRules } from "./late.ts";
-import { rulesFor } from "./own-work.ts";
 import type { Adjustment } from "./records.ts";
 import { resolveStudents } from "./students.ts";
 import { withUncertainTimes } from "./uncertain-times.ts";
@@ -77,12 +72,12 @@ function asExcused(grade: Grade, reason: string | null): Grade {
 interface OtherRules {
   /** This student's adjustments. */
   readonly adjust: readonly Adjustment[];
-  readonly weights: ReadonlyMap<string, readonly number[]>;
+  readonly weights: ReadonlyMap<string, Weights>;
 }
 
 /**
- * Computes one student's marks, in this order: the cap for unsafe solutions, late penalties, the choice of attempt, and
- * manual adjustments.
+ * Computes one student's marks, in this order: the course's scale, late penalties, the choice of attempt, and manual
+ * adjustments.
  */
 function withMarks(
   grades: readonly Grade[],
@@ -90,13 +85,22 @@ function withMarks(
   { adjust, weights }: OtherRules,
 ): readonly Grade[] {
   const { course } = rules;
-  const adjustmentsOf = ({ exercise }: Grade) => adjust.filter((entry) => entry.exercise === exercise);
+  const entriesFor = ({ exercise }: Grade) => {
+    const digest = digestOf(grades.find((grade) => grade.exercise === exercise)!);
+    const entries = adjust.filter((entry) => entry.exercise === exercise);
+    return Object.groupBy(entries, ({ reviewed = digest }) => (reviewed === digest ? "current" : "outdated"));
+  };
+  const adjustmentsOf = (grade: Grade): readonly Adjustment[] => entriesFor(grade).current ?? [];
   const worth = grades.map((whole) =>
     attemptsOf(whole).map((attempt) => {
-      const grade = rescored(withAttempts(whole, [attempt]), course);
-      const of = course.points.get(grade.exercise) ?? grade.of;
-      const points = scalePoints(grade, of, weights.get(grade.exercise) ?? null);
-      return { grade, of, ...points, cap: capIfUnsafe(grade, { ...points, of }, course) };
+      const grade = withAttempts(whole, [attempt]);
+      const [{ exercise, result }, of] = [grade, course.points.get(grade.exercise) ?? grade.of];
+      if (result.kind !== "judged") return { grade, of, judged: 0, cap: [] };
+      const { verdict, ...points } =
+        result.verdict.rule === undefined
+          ? issuedWorth(result.verdict, of, weights.get(exercise), course.unsafe.get(exercise))
+          : worthIn(result.verdict, of, weights.get(exercise));
+      return { grade: { ...grade, result: { ...result, verdict } }, of, ...points };
     }),
   );
   const choices = chooseAttempts(
@@ -129,23 +133,30 @@ function withMarks(
       0,
       adjustmentsOf(grade).filter(({ kind }) => kind === "bonus"),
     );
+    const outdated = entriesFor(grade).outdated?.find(({ kind, points }) => kind === "set" || points !== 0);
     const marks: Marks = {
       ...points,
       changes,
       ...(bonus > 0 && { bonus }),
       ...(freeDays && { freeDays }),
       ...(disagreement !== undefined && { disagreement }),
-      ...decisionIn(adjustmentsOf(grade)),
+      ...decisionIn(adjustmentsOf(grade), grade),
+      ...(outdated && { outdated: `The entry was for another file: ${outdated.because}` }),
       points: Math.max(0, sum(points.judged, changes)),
     };
     return { ...grade, ...(others.length > 0 && { others }), marks };
   });
 }
 
-/** Other adjustments, such as a bonus, do not show that the instructor has reviewed the grade. */
-function decisionIn(adjustments: readonly Adjustment[]): Pick<Marks, "decision"> {
+/**
+ * Other adjustments, such as a bonus, do not show that the instructor has reviewed the grade. Nor does a confirmation that does not say
+ * for which file it is, unless there is no file, or release 0.6 or an earlier one has issued the grade.
+ */
+function decisionIn(adjustments: readonly Adjustment[], grade: Grade): Pick<Marks, "decision"> {
   if (adjustments.some(({ kind }) => kind === "set")) return { decision: "set" };
-  return adjustments.some(({ points }) => points === 0) ? { decision: "confirmed" } : {};
+  const isConfirmed = ({ points, reviewed }: Adjustment): boolean =>
+    points === 0 && (reviewed !== undefined || isOfOldRule(grade) || grade.file === undefined);
+  return adjustments.some(isConfirmed) ? { decision: "confirmed" } : {};
 }
 
 /**
@@ -167,7 +178,8 @@ function rejectAmbiguousSet(adjust: readonly Adjustment[], meant: ReadonlyMap<st
   const regular = adjust.filter(({ kind }) => kind !== "bonus");
   const groups = Map.groupBy(
     regular,
-    ({ student, exercise }) => `${meant.get(student) ?? student}, ${exercise}`,
+    ({ student, exercise, reviewed }) =>
+      `${meant.get(student) ?? student}, ${exercise}${reviewed ? ` (${reviewed})` : ""}`,
   );
   for (const [key, entries] of groups)
     if (entries.length > 1 && entries.some(({ kind }) => kind === "set"))
@@ -179,63 +191,10 @@ function rejectAmbiguousSet(adjust: readonly Adjustment[], meant: ReadonlyMap<st
 const sum = (judged: number, changes: readonly Change[]): number =>
   roundPoints(changes.reduce((total, { points }) => total + points, judged));
 
-function rescored(grade: Grade, course: Course): Grade {
-  const { result } = grade;
-  if (result.kind !== "judged") return grade;
-  const verdict = course.isOwnWork
-    ? withOwnWork(result.verdict, rulesFor(course, result.verdict))
-    : withJudgesCap(withoutOwnWork(result.verdict), !course.unsafe.has(grade.exercise));
-  return { ...grade, result: { ...result, verdict } };
-}
-
-/**
- * Applies or removes the judge's cap for unsafe solutions. It is removed if the course has its own cap, so that the student is
- * not shown a cap that does not apply.
- */
-function withJudgesCap(verdict: Verdict, applies: boolean): Verdict {
-  if (typeof verdict.harm !== "string") return verdict;
-  return {
-    ...verdict,
-    points: Math.min(earnedPoints(verdict), applies ? unsafeShare * verdict.of : verdict.of),
-  };
-}
-
-/** The judge's points on the course's scale. With custom weights, the sum of the weights of the checks that passed. */
-function scalePoints(
-  grade: Grade,
-  of: number,
-  weights: readonly number[] | null,
-): Pick<Marks, "judged" | "cases"> {
-  const { result } = grade;
-  if (result.kind !== "judged") return { judged: 0 };
-  const { cases, disqualified, ownWork } = result.verdict;
-  if (weights === null) return { judged: ownWork?.points ?? roundPoints((pointsOf(grade) / grade.of) * of) };
-  const weigh = weightsIn(result.verdict, weights);
-  const all = weigh.reduce((sum, weight) => sum + weight, 0);
-  const passed = weigh.filter((_, index) => cases[index]!.outcome.kind === "passed");
-  const earned = disqualified === null ? passed.reduce((sum, weight) => sum + weight, 0) : 0;
-  const judged = ownWork?.points ?? roundPoints((earned / all) * of);
-  return { judged, cases: weigh.map((weight) => roundPoints((weight / all) * of)) };
-}
-
-/** The deduction that brings an unsafe solution down to the cap. */
-function capIfUnsafe(
-  { exercise, result }: Grade,
-  { judged, of }: { readonly judged: number; readonly of: number },
-  { unsafe, isOwnWork }: Course,
-): readonly Change[] {
-  if (result.kind !== "judged" || isOwnWork) return [];
-  const { harm, cases } = result.verdict;
-  // Verdicts before release 0.2.0 do not say whether the solution is safe.
-  const failedRun = harm === undefined && unsafe.has(exercise) ? failedRunOf(exercise, cases) : null;
-  const share = unsafe.get(exercise) ?? unsafeShare;
-  const cap = roundPoints(share * of);
-  const reason =
-    typeof harm === "string"
-      ? `with this solution, ${harm}`
-      : failedRun && `the solution fails the check “${failedRun}”`;
-  if (reason === null || judged <= cap) return [];
-  // `isCap` recognises a cap in stored reports by the words up to "since".
-  const because = `at most ${roundPoints(100 * share)}% of the points, since ${reason}`;
-  return [{ points: roundPoints(cap - judged), because }];
+function worthIn(verdict: Verdict, of: number, weights: Weights | undefined): Worth {
+  const { points, cases } = onScale(verdict, {
+    of,
+    ...(weights && { weights: weightsIn(verdict, weights) }),
+  });
+  return { verdict, judged: points, ...(weights && { cases: cases.map((one) => one.of) }), cap: [] };
 }

@@ -3,10 +3,25 @@
  * substitutes the replacement character for unpaired surrogates.
  */
 class Utf8Encoder {
-  encode(text: string): Uint8Array {
+  encode(text = ""): Uint8Array {
     const bytes: number[] = [];
     for (const character of text) bytes.push(...bytesOf(scalar(character.codePointAt(0)!)));
     return Uint8Array.from(bytes);
+  }
+
+  encodeInto(text: string, target: Uint8Array): { read: number; written: number } {
+    let [read, written] = [0, 0];
+    for (const character of text) {
+      const bytes = this.encode(character);
+      if (written + bytes.length > target.length) break;
+      target.set(bytes, written);
+      [read, written] = [read + character.length, written + bytes.length];
+    }
+    return { read, written };
+  }
+
+  get encoding(): string {
+    return "utf-8";
   }
 }
 

@@ -96,7 +96,8 @@ function newRealm(interpreter: QuickJSWASMModule, { heap }: Limits): Realm {
         const opening = context.unwrapResult(context.evalCode(exercise, "exercise"));
         const compiled = context.evalCode(submission, `/${file}`);
         if (compiled.error !== undefined) {
-          const { message } = context.dump(compiled.error.consume((error) => error)) as { message?: string };
+          const { message } = compiled.error.consume((error) => context.dump(error) as { message?: string });
+          opening.dispose();
           return compileErrorReply(file, new SyntaxError(message));
         }
         const load = compiled.value;

@@ -10,7 +10,6 @@ import {
   totalIn,
   byStudent,
   gradingText,
-  basisOf,
   leftoversText,
   problemOf,
   seedsOf,
@@ -98,9 +97,7 @@ function changeSections({ grades, compared }: ClassReport): Sections {
 
 function changeLines(grade: Grade): readonly string[] {
   const { judged, points, of } = marksOf(grade);
-  const verdict = `${basisOf(grade)} of ${grade.of}`;
-  const scaled = of === grade.of ? verdict : `${verdict}: ${judged} of ${of}`;
-  return [grade.student, grade.exercise, scaled, changesText(grade), `${points} of ${of}`];
+  return [grade.student, grade.exercise, `${judged} of ${of}`, changesText(grade), `${points} of ${of}`];
 }
 
 function exerciseSections(summary: ExerciseSummary): Sections {

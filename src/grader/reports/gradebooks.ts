@@ -32,6 +32,8 @@ export interface Upload {
   readonly maximum?: number;
   /** The title of the one assignment that all exercises of the report belong to, as for a homework of a semester. */
   readonly assignment?: string;
+  /** Whether the grades have been compared with Canvas's gradebook. */
+  readonly hasGradebook?: boolean;
   /** When the file is made. */
   readonly madeAt: Date;
 }
@@ -70,25 +72,25 @@ export const studentsUnknownTo = (platform: Platform, report: ClassReport): read
  * Gradebook?"). Its importer takes each column for an assignment, so there is one column if the assignment is known,
  * and otherwise one per exercise.
  *
- * An empty cell deletes the score that Canvas has. So students without any mark have no row.
+ * An empty cell deletes the score that Canvas has. So a student who lacks a mark has no row, unless Canvas's gradebook has shown
+ * that there is nothing to delete.
  */
-export function canvas(report: ClassReport, { assignment }: Upload): Gradebook {
+export function canvas(report: ClassReport, { assignment, hasGradebook = false }: Upload): Gradebook {
   const columns =
     assignment === undefined
       ? report.exercises.map((slug) => exerciseColumn(report, slug))
       : [assignmentColumn(report, assignment)];
   const names = displayNames(report);
-  const rows = byStudent(report.grades)
+  const marked = byStudent(report.grades)
     .map(([student, grades]) => ({
       student,
       number: platformNumber(grades, "canvas"),
       cells: columns.map(({ cellOf }) => cellOf(grades)),
     }))
     .filter(({ cells }) => cells.some((points) => points !== null));
-  const empty = columns.flatMap(({ title }, index) => {
-    const count = rows.filter(({ cells }) => cells[index] === null).length;
-    return count === 0 ? [] : [`${count} for ${title}`];
-  });
+  const { rows = [], leftOut = [] } = Object.groupBy(marked, ({ cells }) =>
+    hasGradebook || !cells.includes(null) ? "rows" : "leftOut",
+  );
   const text = csvTable([
     ["Student", "ID", "Section", ...columns.map(({ title }) => title)],
     ["Points Possible", "", "", ...columns.map(({ maximum }) => maximum)],
@@ -103,11 +105,11 @@ export function canvas(report: ClassReport, { assignment }: Upload): Gradebook {
   const notes = [
     "Canvas finds an assignment by the title of its column, and imports the points without scaling. " +
       `Give the assignments these titles and maximums: ${needed}.`,
-    ...(empty.length === 0
+    ...(leftOut.length === 0
       ? []
       : [
-          `An empty cell deletes the existing score in Canvas, even one that you entered by hand. Empty cells: ${empty.join(", ")}. ` +
-            "To keep the scores, make a file for each exercise with --from and --exercise. Such a file has no empty cells.",
+          `These students are not in the file, because an empty cell would delete a score in Canvas: ${leftOut.map(({ student }) => oneLine(names.get(student)!)).join("; ")}. ` +
+            "Give Canvas's gradebook as --roster, or make a file for each exercise with --exercise.",
         ]),
   ];
   return { text, notes };

@@ -9,7 +9,10 @@ import {
   summaryTitle,
   runTitle,
   sameMistakeText,
-  capText,
+  earnedBy,
+  lastQuarterOf,
+  needsText,
+  pointsNotes,
   isPass,
   type CaseResult,
 } from "../../judge/core/index.ts";
@@ -22,7 +25,8 @@ import {
   leftoversText,
   problemOf,
   isolationsOf,
-  isOwnWork,
+  isOfOldRule,
+  shownVerdict,
   seedsOf,
 } from "../class/grades.ts";
 import type { ClassReport, Grade } from "../class/schema.ts";
@@ -34,13 +38,14 @@ export interface TestResult {
   readonly points: number;
   readonly of: number;
   readonly outcome: "passed" | "failed" | "error" | "skipped";
-  /** The problem, why it matters, and the calls or the run that demonstrate it. Empty for a passed check. */
+  /** The problem, why it matters, and the calls or the run that demonstrate it. Empty for a check that has earned its points. */
   readonly message: string;
 }
 
 export function testsOf(grade: Grade): readonly TestResult[] {
   const { of, cases } = marksOf(grade);
   const lines = withLeftovers(judgedTests(grade), leftoversText(grade));
+  if (grade.result.kind === "judged" && !isOfOldRule(grade) && of > 0) return lines;
   // Apply the course's weights, unless `judgedTests` has added a test for a problem that costs all points.
   if (cases !== undefined && cases.length === lines.length)
     return lines.map((line, index) => ({
@@ -65,8 +70,12 @@ function withLeftovers(tests: readonly TestResult[], text: string | null): reado
 }
 
 function judgedTests(grade: Grade): readonly TestResult[] {
-  const { exercise, of, result } = grade;
-  const cases = result.kind === "judged" ? result.verdict.cases.map((check) => testOf(exercise, check)) : [];
+  const { exercise, result } = grade;
+  const verdict = result.kind === "judged" ? shownVerdict(result.verdict, grade) : null;
+  const { of } = verdict ?? grade;
+  const cases = (verdict ? [...verdict.cases, ...lastQuarterOf(verdict)] : []).map((check) =>
+    testOf(exercise, check),
+  );
   const message = problemOf(grade);
   if (message === null) return cases;
   // The extra test for the whole exercise carries all the lost points.
@@ -83,8 +92,8 @@ function judgedTests(grade: Grade): readonly TestResult[] {
 
 function testOf(exercise: string, result: CaseResult): TestResult {
   const { name, of, outcome } = result;
-  const points = outcome.kind === "passed" ? of : 0;
-  return { exercise, name, points, of, outcome: outcomes[outcome.kind], message: explanationOf(result) };
+  const message = needsText(result) ?? explanationOf(result);
+  return { exercise, name, points: earnedBy(result), of, outcome: outcomes[outcome.kind], message };
 }
 
 const outcomes = { passed: "passed", failed: "failed", misbehaved: "error", "not run": "skipped" } as const;
@@ -192,7 +201,7 @@ function inWholePoints(lines: readonly TestResult[]): readonly TestResult[] {
     const before = Math.round(sum);
     sum += line.of;
     const of = Math.round(sum) - before;
-    return { ...line, of, points: line.points === 0 ? 0 : of };
+    return { ...line, of, points: line.of === 0 ? 0 : Math.round((line.points / line.of) * of) };
   });
 }
 
@@ -201,10 +210,9 @@ export function gradescope(report: ClassReport): string {
   const grades = onlySubmission(report, "gradescope");
   const summary = grades.flatMap((grade) => {
     const file = fileText(grade);
-    const isUnexplained = grade.marks === undefined || isOwnWork(grade);
-    const cap = grade.result.kind === "judged" && isUnexplained ? capText(grade.result.verdict) : null;
+    const notes = grade.result.kind === "judged" ? pointsNotes(grade.result.verdict) : null;
     return [
-      problemOf(grade) ?? cap ?? [],
+      problemOf(grade) ?? notes ?? [],
       marksText(grade) ?? [],
       file === null ? [] : `File: ${file}`,
       leftoversText(grade) ?? [],

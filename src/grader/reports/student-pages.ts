@@ -12,6 +12,7 @@ import {
   totalIn,
   byStudent,
   seedsText,
+  shownVerdict,
 } from "../class/grades.ts";
 import type { ClassReport, Grade } from "../class/schema.ts";
 import { classPage } from "./class-page.ts";
@@ -70,7 +71,7 @@ function section(grades: readonly Grade[]): readonly Block[] {
     paragraph(leftoversText(grade)),
   ].flat();
   if (result.kind !== "judged") return [...head, ...paragraph(problemText(grade))];
-  const { verdict } = result;
+  const verdict = shownVerdict(result.verdict, grade);
   const html = (): string => verdictHtml(verdict, { draw: drawnRun });
   return [...head, { kind: "code", text: () => verdictText(verdict), html }];
 }

@@ -20,19 +20,14 @@ export interface CatalogueEntry {
   readonly load: () => Promise<{ readonly exercise: { readonly slug: string } }>;
   /** Present only if a course has added the exercise: the data that other processes need to add it to their catalogues too. */
   readonly packed?: PackedExercise;
-  /** Present only if a course with `scoring: own-work` is loaded. */
-  readonly ownWork?: OwnWorkRules | undefined;
+  /** Present only if a course with its own points or weights for the exercise is loaded. */
+  readonly scale?: Scale | undefined;
 }
 
-/** How a course with `scoring: own-work` turns the checks of one exercise into points. */
-export interface OwnWorkRules {
-  /** The positions of the checks that the untouched stub passes. */
-  readonly stub: readonly number[];
-  /** The factor for an unsafe solution. */
-  readonly unsafe: number;
-  /** The course's maximum and its weight for each check, if they are not the judge's. */
+/** A course's maximum for an exercise, and its weight for each check. Whatever is missing or null is the judge's own. */
+export interface Scale {
   readonly of?: number;
-  readonly weights?: readonly number[];
+  readonly weights?: readonly (number | null)[];
 }
 
 /** An exercise that a course has added, as plain data for other threads and processes. */
@@ -202,9 +197,9 @@ export function addToCatalogue(entry: CatalogueEntry): void {
   else entries[place] = entry;
 }
 
-export function setOwnWorkRules(slug: string, ownWork: OwnWorkRules | undefined): void {
+export function setScale(slug: string, scale: Scale | undefined): void {
   const entry = catalogued(slug);
-  entries[entries.indexOf(entry)] = { ...entry, ownWork };
+  entries[entries.indexOf(entry)] = { ...entry, scale };
 }
 
 /** @throws RangeError if there is no such exercise. The message lists the exercises that exist. */

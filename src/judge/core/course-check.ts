@@ -20,7 +20,10 @@ export type Functions = Readonly<Record<string, (...args: never[]) => unknown>>;
 export interface CourseCase<Solution extends object> {
   /** What a correct solution does: "counts from 1". */
   readonly name: string;
+  /** Its weight, or 0 for a check of safety or of supplied code. The exercise is worth the sum of these. */
   readonly points: number;
+  /** For a check that code could pass by doing nothing: the names of checks, of which one must pass too. */
+  readonly needs?: readonly string[];
   /** One sentence for students who fail the check, on why it matters. */
   readonly why: string;
   /** The number of the hint in the README that helps with it: 2 for "Hint 2". */
@@ -31,9 +34,10 @@ export interface CourseCase<Solution extends object> {
 
 export function checksOf(cases: readonly CourseCase<Functions>[], reference: Functions): Case<Functions>[] {
   const learned = new WeakMap<Judging, ResultTypes>();
-  return cases.map(({ name, points, why, hint, run }) => ({
+  return cases.map(({ name, points, needs, why, hint, run }) => ({
     name,
     points,
+    ...(needs && { needs }),
     why,
     ...(hint !== undefined && { hint }),
     run(submission, random, judging) {

@@ -4,6 +4,7 @@ import { addToCatalogue, type PackedExercise } from "./catalogue.ts";
 import { checksOf, type CourseCase, type Functions } from "./course-check.ts";
 import { variationsOf, exerciseOfFunctions, type Exercise, type AnyExercise } from "./exercise.ts";
 import { inProcess, type Question, type Subject } from "./subject.ts";
+import { checksCalled } from "./points.ts";
 import { anyPort } from "./port.ts";
 import { show, callText } from "./sentences.ts";
 import { judge } from "./judge.ts";
@@ -37,13 +38,14 @@ const schema = v.object({
     v.array(
       v.object({
         name: v.string(),
-        points: v.pipe(v.number(), v.integer(), v.minValue(1)),
+        points: v.pipe(v.number(), v.integer(), v.minValue(0)),
+        needs: v.optional(v.array(v.string())),
         why: v.string(),
         hint: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1))),
         run: aFunction,
       }),
     ),
-    v.minLength(1),
+    v.check((cases) => cases.some(({ points }) => points > 0), "at least one case must have points"),
   ),
   wrong: v.record(v.string(), functions),
   right: v.optional(v.record(v.string(), functions), {}),
@@ -65,6 +67,14 @@ export async function addCourseExercise(packed: PackedExercise): Promise<void> {
     throw new RangeError(`${slug}/judge.ts: ${field}: ${issue.message}.`);
   }
   const exercise = exerciseOf(slug, parsed.output as unknown as CourseExercise);
+  for (const { name, needs = [] } of exercise.cases) {
+    const others = exercise.cases.filter((one) => one.name !== name);
+    const unclear = needs.find((need) => checksCalled(need, others).length !== 1);
+    if (unclear !== undefined)
+      throw new RangeError(
+        `${slug}/judge.ts: needs of the case “${name}”: “${unclear}” must name exactly one other case.`,
+      );
+  }
   addToCatalogue({
     slug,
     title: parsed.output.title,

@@ -17,8 +17,10 @@ export interface Exercise<Module = never, Calls extends CallsOf<Calls> = never> 
    */
   readonly hasPlainPort?: true;
   readonly answers: AnswersOf<Calls>;
+  /** The maximum. By default it is the sum of the checks' points. */
+  readonly points?: number;
   readonly cases: readonly Case<Calls>[];
-  /** Set for a project. Its checks are stages, and those after a failed stage are not run. */
+  /** Set for a project. Its checks are stages, and those after a failed stage only get their `credit`. */
   readonly isStaged?: true;
   /** A last stage that is reported, but is worth no points and is not needed to pass. */
   readonly bonus?: Case<Calls>;
@@ -157,8 +159,15 @@ export const inPlaceOf = <Role, Name extends keyof Role>(
 export interface Case<Calls> {
   /** What a correct solution does: "refuses a prepare below its promise". */
   readonly name: string;
-  /** A positive integer. */
+  /** Its weight among the checks that share three quarters of the maximum. It is 0 for a check of safety or of supplied code. */
   readonly points: number;
+  /**
+   * For a check that code could pass by doing nothing: it counts only if one of these passes too. Each is the name of a check, or
+   * enough of its beginning.
+   */
+  readonly needs?: readonly string[];
+  /** The part of the check that the solution passes, if that can be between 0 and 1. @internal */
+  readonly credit?: (module: Calls, judging: Judging) => number;
   /** Why it matters: one or two sentences for a learner who failed it. */
   readonly why: string;
   /**
@@ -237,9 +246,8 @@ export interface Finding {
   /** In a project, the schedule that replays the failure. */
   readonly schedule?: Json;
   /**
-   * The effect on the score, if it is not simply the loss of the check's points. `nothing` marks a remark, with which the check
-   * still passes. `half` marks a violated safety invariant, which also caps the total at half of the points; the violating run is
-   * in `counterexample` or `calls`.
+   * `nothing` marks a remark, with which the check still passes. `half`, a name that stored verdicts share, marks a violated safety
+   * invariant; the violating run is in `counterexample` or `calls`.
    */
   readonly costs?: "nothing" | "half";
   /**

@@ -6,6 +6,7 @@
  * positions. So the questions differ between students, while a bug is either found for all of them or for none.
  */
 import * as fc from "fast-check";
+import { xorshift128plus } from "pure-rand/generator/xorshift128plus";
 import { createRandom, type Random } from "../../protocols/core/index.ts";
 import { asFinding, isUnsafe, type Finding, type Judging, type Run } from "./exercise.ts";
 import { Misbehaviour, misbehaviourIn } from "./subject.ts";
@@ -55,32 +56,45 @@ const maxShrinks = 300;
 export function generated<Calls extends object, Input, Labels>(
   suite: Suite<Calls, Input, Labels>,
 ): (rule: string) => Run<Calls> {
-  const corpora = new Map<number, readonly Input[]>();
+  const corpora = new Map<number, readonly fc.Value<Input>[]>();
   const players = new WeakMap<Judging, Player<Calls, Input, Labels>>();
   return (rule) => (module, _, judging) => {
     const { corpus } = judging;
-    if (!corpora.has(corpus))
-      corpora.set(corpus, [...fc.sample(suite.inputs, parameters(suite, corpus)), ...(suite.large ?? [])]);
+    if (!corpora.has(corpus)) corpora.set(corpus, corpusOf(suite, corpus));
     if (!players.has(judging)) players.set(judging, new Player(suite, module, judging, corpora.get(corpus)!));
     return players.get(judging)!.findingFor(rule);
   };
 }
 
-const parameters = <Calls, Input, Labels>(
-  { examples = [], count }: Suite<Calls, Input, Labels>,
-  corpus: number,
-) => ({ seed: corpus, unbiased: true, numRuns: examples.length + count, examples: [...examples] });
+/** fast-check's own sampling and shrinking are asynchronous, but a check is not. */
+function corpusOf<Calls, Input, Labels>(
+  { examples = [], inputs, count, large = [] }: Suite<Calls, Input, Labels>,
+  seed: number,
+): readonly fc.Value<Input>[] {
+  const generator = xorshift128plus(seed);
+  const drawn = Array.from({ length: count }, () => {
+    generator.jump();
+    return inputs.generate(new fc.Random(generator), undefined);
+  });
+  const given = (input: Input): fc.Value<Input> => new fc.Value(input, undefined);
+  return [...examples.map(given), ...drawn, ...large.map(given)];
+}
 
 /** Plays the inputs of a suite against one solution. */
 class Player<Calls extends object, Input, Labels> {
   readonly #suite: Suite<Calls, Input, Labels>;
   readonly #module: Calls;
   readonly #judging: Judging;
-  readonly #inputs: readonly Input[];
+  readonly #inputs: readonly fc.Value<Input>[];
   readonly #labels: Labels;
   readonly #survey: Survey;
 
-  constructor(suite: Suite<Calls, Input, Labels>, module: Calls, judging: Judging, inputs: readonly Input[]) {
+  constructor(
+    suite: Suite<Calls, Input, Labels>,
+    module: Calls,
+    judging: Judging,
+    inputs: readonly fc.Value<Input>[],
+  ) {
     this.#suite = suite;
     this.#module = module;
     this.#judging = judging;
@@ -123,7 +137,7 @@ class Player<Calls extends object, Input, Labels> {
     const unsafe = new Map<string, number>();
     const faulty = new Map<string, number>();
     let faults = 0;
-    for (const [index, input] of this.#inputs.entries()) {
+    for (const [index, { value: input }] of this.#inputs.entries()) {
       const trial = this.#play(input);
       for (const rule of trial.checked) tests.set(rule, (tests.get(rule) ?? 0) + 1);
       for (const { rule, isHarm } of trial.violations) keepFirst(isHarm ? unsafe : broken, rule, index);
@@ -145,50 +159,55 @@ class Player<Calls extends object, Input, Labels> {
   }
 
   #fault(index: number): Misbehaviour {
-    const { error, call } = this.#play(this.#inputs[index]!).fault!;
+    const { error, call } = this.#play(this.#inputs[index]!.value).fault!;
     const isSame = ({ fault }: Trial): boolean => fault?.call === call && fault.error.kind === error.kind;
     // Each further attempt at a call that hangs would cost another timeout.
-    const trial = error.isCostly ? this.#play(this.#inputs[index]!, true) : this.#shrunk(index, isSame);
+    const trial = error.isCostly ? this.#play(this.#inputs[index]!.value, true) : this.#shrunk(index, isSame);
     return trial.faultWithCalls();
   }
 
   /** A recorded trial of the smallest input that fast-check finds which still fails in the same way. */
   #shrunk(index: number, fails: (trial: Trial) => boolean): Trial {
-    let smallest: Input = this.#inputs[index]!;
-    if (this.#judging.isScoreOnly) return this.#play(smallest);
-    if (this.#suite.large?.includes(smallest)) return this.#play(smallest, true);
-    let attempts = 0;
-    let interruption: unknown = null;
-    const holds = (input: Input): boolean => {
-      if (++attempts > maxShrinks || interruption !== null) return true;
-      try {
-        const trial = this.#play(input);
-        if (trial.fault?.error.isCostly) attempts = maxShrinks;
-        if (!fails(trial)) return true;
-        smallest = input;
-        return false;
-      } catch (error) {
-        // Rethrown below, because fast-check would mistake an exception for a failing input.
-        interruption = error;
-        return true;
-      }
-    };
-    const { examples, ...rest } = parameters(this.#suite, this.#judging.corpus);
-    const replay = {
-      ...rest,
-      examples: examples.map((input): [Input] => [input]),
-      path: String(index),
-      numRuns: 1,
-    };
-    fc.check(fc.property(this.#suite.inputs, holds), replay);
-    if (interruption !== null) throw interruption;
-    return this.#play(smallest, true);
+    const { inputs, large } = this.#suite;
+    let smallest = this.#inputs[index]!;
+    if (this.#judging.isScoreOnly) return this.#play(smallest.value);
+    const smallerThan = ({ value, context }: fc.Value<Input>): Iterator<fc.Value<Input>> =>
+      context !== undefined || inputs.canShrinkWithoutContext(value)
+        ? inputs.shrink(value, context)
+        : [].values();
+    let candidates: Iterator<fc.Value<Input>> = large?.includes(smallest.value)
+      ? [].values()
+      : smallerThan(smallest);
+    for (let attempts = 0; attempts < maxShrinks; attempts++) {
+      const next = candidates.next();
+      if (next.done === true) break;
+      const trial = this.#play(next.value.value);
+      if (fails(trial)) candidates = smallerThan((smallest = next.value));
+      if (trial.fault?.error.isCostly) break;
+    }
+    return this.#play(smallest.value, true);
   }
 }
 
 function keepFirst(indices: Map<string, number>, rule: string, index: number): void {
   if (!indices.has(rule)) indices.set(rule, index);
 }
+
+/**
+ * A check on the plainest case of a behaviour, which doing nothing fails and most slips pass. It tests the rule "plain".
+ * @param calls the functions that it calls.
+ */
+export const plainCase = <Calls extends object>(
+  calls: readonly (keyof Calls)[],
+  play: (module: Calls, trial: Trial, random: Random) => void,
+): Run<Calls> =>
+  generated<Calls, null, number>({
+    labels: (random) => random.integer(0, 2 ** 30),
+    inputs: fc.constant(null),
+    count: 1,
+    faults: Object.fromEntries(calls.map((call) => [call, "plain"])) as Partial<Record<keyof Calls, string>>,
+    play: (module, _, trial, seed) => play(module, trial, createRandom(seed)),
+  })("plain");
 
 /**
  * Combines several parts into one check. It reports a safety violation if any part finds one, and otherwise the first problem.

@@ -1,14 +1,14 @@
 /** Exercises, their cases, and verdicts as text. Pure: callers decide how a solution runs. */
 export {
   type CatalogueEntry,
-  type OwnWorkRules,
   type PackedExercise,
+  type Scale,
   catalogue,
   addToCatalogue,
   catalogued,
   loadExercise,
   loadedExercise,
-  setOwnWorkRules,
+  setScale,
 } from "./catalogue.ts";
 export type { CourseCase } from "./course-check.ts";
 export { addCourseExercise, misjudged, type CourseExercise } from "./course-exercise.ts";
@@ -39,8 +39,8 @@ export {
 export type { FunctionVerdict, OwnFunctions } from "./lesson-functions.ts";
 export { allowedImports, importRule } from "./imports.ts";
 export { NotPlainData, plainData, type Json } from "./plain-data.ts";
-export { type JudgeOptions, judge, seedFor, keptText } from "./judge.ts";
-export { inCourse, roundPoints, withoutOwnWork, withOwnWork } from "./own-work.ts";
+export { type JudgeOptions, judge, unjudged, seedFor, keptText } from "./judge.ts";
+export { earnedBy, lastQuarterOf, maximumOf, onScale, roundPoints, worthOf } from "./points.ts";
 export { anyPort, type AnyPort, type Port } from "./port.ts";
 export {
   inProcess,
@@ -59,7 +59,7 @@ export {
   hasManyFailures,
   earnedPoints,
   type TextOptions,
-  capText,
+  pointsNotes,
   verdictText,
   headline,
   mendFirst,
@@ -74,7 +74,7 @@ export {
   callsOf,
   callsTitle,
   indentedCall,
-  unsafeShare,
+  needsText,
   harmfulCase,
 } from "./verdict.ts";
 export { brokenRuleLines, numberedSteps } from "./broken-rule-report.ts";

@@ -4,7 +4,7 @@
  * The solution is a black box of pure functions, usually in another process. A sample of the questions is asked again at the
  * end to detect hidden state.
  *
- * Invariant: the score is capped if and only if a failed check has shown a run that violates a safety invariant.
+ * Invariant: a solution counts as unsafe if and only if a failed check has shown a run that violates a safety invariant.
  */
 import murmurhash from "murmurhash";
 import { createRandom } from "../../protocols/core/index.ts";
@@ -14,6 +14,7 @@ import {
   asFinding,
   isUnsafe,
   unchangedStub,
+  type AnyExercise,
   type CapturePrinted,
   type Case,
   type Exercise,
@@ -27,14 +28,8 @@ import type { AnyPort, CallsOf } from "./port.ts";
 import { capitalise } from "../../text/index.ts";
 import { isDisqualifying, misbehaviourIn, thrown, type Misbehaviour, type Subject } from "./subject.ts";
 import { Transcript } from "./transcript.ts";
-import {
-  earnedPoints,
-  unsafeShare,
-  type CaseResult,
-  type Fault,
-  type Outcome,
-  type Verdict,
-} from "./verdict.ts";
+import { creditsOf, maximumOf, onScale, worthOf } from "./points.ts";
+import type { CaseResult, Fault, Outcome, Verdict } from "./verdict.ts";
 
 export interface JudgeOptions {
   /** An integer. It determines the names and numbers in the questions, so keep it secret until the marks are published. */
@@ -99,30 +94,48 @@ export function judge<Module, Calls extends CallsOf<Calls>>(
   const disqualified = disqualifying(results) ?? hiddenState;
   // With hidden state, each answer depends on the earlier questions, so no result means anything.
   const valid = hiddenState === null ? results : results.map((one) => ({ ...one, outcome: notRun }));
-  const cases = valid.slice(0, exercise.cases.length);
+  const passed = runs.map((run) => (disqualified === null ? run.passed : 0));
+  const cases = creditsOf(exercise.cases, passed).map((credit, index) => ({ ...valid[index]!, ...credit }));
   const bonus = valid[cases.length];
-  const earned = earnedPoints({ cases, disqualified });
-  const total = cases.reduce((sum, { of }) => sum + of, 0);
   const harm = disqualified === null && cases.some(showsHarm) ? (exercise.harm ?? null) : null;
-  const points = Math.min(earned, harm === null ? total : total * unsafeShare);
-  const isExplained = points < total && disqualified === null && !isScoreOnly(options);
+  const hasFailed = cases.some(({ outcome }) => outcome.kind !== "passed");
+  const isExplained = hasFailed && disqualified === null && !isScoreOnly(options);
   const behavesLike = isExplained ? matchingMistake(exercise, memo.asked) : null;
   const isRun = (name: string): boolean => exercise.cases.some((one) => one.name === name && one.isRun);
   const causes = causesOf(cases, isRun, behavesLike !== null && behavesLike !== unchangedStub);
-  return {
+  const verdict: Verdict = {
     exercise: slug,
     seed,
-    points,
-    of: total,
+    rule: "needs",
+    points: 0,
+    of: maximumOf(exercise),
     cases: cases.map((one) => withCause(withoutRules(one), causes, cases)),
     ...(bonus && { bonus }),
     disqualified,
     behavesLike,
     ...(remarks.length === 0 ? {} : { remarks }),
     harm,
-    ...(harm !== null && { pointsBeforeCap: earned }),
     questions: memo.count,
   };
+  return onScale(verdict, {});
+}
+
+/** The verdict on a solution that could not be run. */
+export function unjudged(exercise: AnyExercise, seed: number, fault: Fault): Verdict {
+  const outcome: Outcome = { kind: "not run", because: "the fault costs all points" };
+  const cases = exercise.cases.map(({ name, why, points }) => ({
+    name,
+    why,
+    of: 0,
+    weight: points,
+    credit: 0,
+    outcome,
+  }));
+  const rest = { cases, disqualified: fault, behavesLike: null, questions: 0 };
+  return onScale(
+    { exercise: exercise.slug, seed, rule: "needs", points: 0, of: maximumOf(exercise), ...rest },
+    {},
+  );
 }
 
 const isScoreOnly = (options: JudgeOptions): boolean =>
@@ -159,13 +172,19 @@ interface CaseRun {
   readonly remark: string | null;
 }
 
+/** Each run comes with the part of the check that has `passed`. */
 function runCases<Module, Calls extends CallsOf<Calls>>(
-  { slug, cases, bonus, isStaged, sources }: Exercise<Module, Calls>,
+  exercise: Exercise<Module, Calls>,
   calls: Calls,
   memo: Recorder,
   options: JudgeOptions,
-): readonly CaseRun[] {
-  const runs: CaseRun[] = [];
+): readonly (CaseRun & { readonly passed: number })[] {
+  const { slug, cases, bonus, isStaged, sources } = exercise;
+  const runs: (CaseRun & { readonly passed: number })[] = [];
+  const worth = worthOf(
+    cases.map(({ points }) => points),
+    maximumOf(exercise),
+  );
   const hasFailed = (): boolean => runs.some(({ result }) => result.outcome.kind !== "passed");
   const judging: Judging = {
     seed: seedFor(options.seed, slug),
@@ -191,13 +210,24 @@ function runCases<Module, Calls extends CallsOf<Calls>>(
       because === null
         ? runCase(one, calls, judging, options)
         : { result: resultOf(one, { kind: "not run", because }), remark: null };
-    if (memo.mutation !== null && !isMutationCharged && next.result.outcome.kind === "passed") {
+    let passed = Number(next.result.outcome.kind === "passed");
+    if (memo.mutation !== null && !isMutationCharged && passed === 1) {
       isMutationCharged = true;
       const outcome = mutated(memo.mutation, judging.transcript());
       next = { ...next, result: { ...resultOf(one, outcome), why: whyNotInPlace } };
     }
-    runs.push(next);
-    options.judged?.(withoutRules(next.result));
+    const { credit } = one;
+    const isOver = disqualifying([...runs, next].map(({ result }) => result)) !== null;
+    if (credit !== undefined && !isOver && (passed === 1 || options.until !== "first failure")) {
+      // This treats a disqualifying fault, or a bug in the judge, as a check does.
+      const run = (): null => ((passed = credit(calls, judging)), null);
+      const { result } = runCase({ ...one, run }, calls, judging, options);
+      if (result.outcome.kind !== "passed") [next, passed] = [{ ...next, result }, 0];
+    }
+    const of = worth[runs.length] ?? 0;
+    const result = { ...next.result, of, ...(one === bonus && { isBonus: true as const }) };
+    runs.push({ ...next, result, passed });
+    options.judged?.(withoutRules(result));
   }
   return runs;
 }
@@ -209,7 +239,7 @@ function mutated({ question, fault }: NonNullable<Recorder["mutation"]>, transcr
   return { kind: "misbehaved", fault: { kind, sentence: message, calls: transcript.lines() } };
 }
 
-/** Explains why arguments must not be modified in place. That mistake costs the points of only one check. */
+/** Explains why arguments must not be modified in place. That mistake costs only the last quarter of the points. */
 const whyNotInPlace =
   "The caller may still need the old state, for example as the copy on disk or in a recorded run. The other checks are judged as if modifying it were allowed.";
 
@@ -244,7 +274,8 @@ function resultOf<Calls>(check: Case<Calls>, outcome: Outcome): CaseResult {
     name: check.name,
     // The check's reason explains a wrong answer, and would mislead after an exception or a timeout.
     why: outcome.kind === "misbehaved" ? "" : why,
-    of: check.points,
+    of: 0,
+    weight: check.points,
     outcome,
     ...(typeof hint === "number" && { hint }),
   };

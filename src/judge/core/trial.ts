@@ -39,8 +39,8 @@ export class Trial {
   }
 
   /**
-   * Tests a safety invariant of the whole system, such as agreement, on a run that could really happen. A violation caps the
-   * score. A rule that merely serves the invariant belongs in {@link check}.
+   * Tests a safety invariant of the whole system, such as agreement, on a run that could really happen. A violation makes the
+   * solution unsafe. A rule that merely serves the invariant belongs in {@link check}.
    */
   invariant(rule: string, holds: boolean, explain: () => Explanation): boolean {
     return this.#test(rule, holds, true, explain);

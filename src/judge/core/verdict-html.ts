@@ -5,7 +5,8 @@ import {
   behavesLikeText,
   callsOf,
   callsTitle,
-  capText,
+  needsText,
+  pointsNotes,
   type CaseResult,
   complaint,
   harmfulCase,
@@ -28,13 +29,13 @@ export function verdictHtml(
   { details = "all", draw = givenRun }: TextOptions & { readonly draw?: DrawRun } = {},
 ): string {
   const { behavesLike, points, of, remarks = [] } = verdict;
-  const cap = capText(verdict);
+  const notes = pointsNotes(verdict);
   const inOrder = inDisplayOrder(verdict);
   const expanded = [inOrder.find(({ outcome }) => outcome.kind !== "passed"), harmfulCase(inOrder)];
   return (
     `<div class="paxoslab-judged${points === of ? " passed" : ""}"><style>${judgedStyle}</style>` +
     `<p class="headline">${escapeHtml(headline(verdict))}</p>` +
-    (cap === null ? "" : `<p class="wrong">${escapeHtml(cap)}</p>`) +
+    (notes === null ? "" : `<p class="wrong">${escapeHtml(notes)}</p>`) +
     (behavesLike === null ? "" : `<p>${escapeHtml(behavesLikeText(behavesLike))}</p>`) +
     `<ul>${inOrder.map((one) => caseHtml(one, details === "all" || expanded.includes(one), draw)).join("")}</ul>` +
     remarks.map((remark) => `<p>${escapeHtml(remark)}</p>`).join("") +
@@ -48,7 +49,10 @@ function caseHtml(result: CaseResult, isOpen: boolean, draw: DrawRun): string {
     `<span class="sign" aria-label="${isOffer(result) ? "optional" : outcome.kind}">${signOf(result)}</span>` +
     `${escapeHtml(name)} <span class="points">${pointsLabel(result)}</span>`;
   const sentence = complaint(outcome);
-  if (sentence === null) return `<li class="passed"><div class="case">${line}</div></li>`;
+  if (sentence === null) {
+    const needs = needsText(result);
+    return `<li class="passed"><div class="case">${line}</div>${needs === null ? "" : `<p>${escapeHtml(needs)}</p>`}</li>`;
+  }
   if (outcome.kind === "not run")
     return `<li class="not-run"><div class="case">${line}</div><p>${escapeHtml(sentence)}</p></li>`;
   const run = runOf(outcome);

@@ -1,14 +1,17 @@
-import { formatCount as count } from "../../text/index.ts";
+import { capitalise, formatCount as count } from "../../text/index.ts";
 import { brokenRuleLines, numberedSteps } from "./broken-rule-report.ts";
 import { isUnsafe, type FailingRun, type Finding } from "./exercise.ts";
 import type { MisbehaviourKind } from "./subject.ts";
 import { catalogued } from "./catalogue.ts";
+import { earnedBy, lastQuarterOf, roundPoints } from "./points.ts";
 
 /** The result for one solution. */
 export interface Verdict {
   readonly exercise: string;
   /** The same solution and seed always give the same verdict. */
   readonly seed: number;
+  /** The rule that gave the points. Verdicts of release 0.6 and earlier have none. */
+  readonly rule?: "needs";
   readonly points: number;
   readonly of: number;
   readonly cases: readonly CaseResult[];
@@ -21,16 +24,11 @@ export interface Verdict {
   /** Sentences about things that cost no points. */
   readonly remarks?: readonly string[];
   /**
-   * The safety violation that caps the score, as a clause such as "two different values are chosen", or null if the judge found
+   * The safety violation, as a clause such as "two different values are chosen", or null if the judge found
    * none. A stored verdict may lack this field, or name a violation without a run that shows it.
    */
   readonly harm?: string | null;
-  /** For an unsafe solution: the points of the checks that it passes, before the cap. */
-  readonly pointsBeforeCap?: number;
-  /**
-   * Set if a course with `scoring: own-work` has computed `points`: how it did, in sentences that may be empty, and the points
-   * with the course's own maximum and weights.
-   */
+  /** Only in a stored verdict of a course that had `scoring: own-work`: how it got its points, and what they were in that course. @internal */
   readonly ownWork?: { readonly explanation: string; readonly points: number; readonly of: number };
   /** How many different questions were asked. */
   readonly questions: number;
@@ -42,6 +40,14 @@ export interface CaseResult {
   readonly why: string;
   /** The points that the check is worth. */
   readonly of: number;
+  /** The part of them that the solution has earned, from 0 to 1. Missing in verdicts of release 0.6 and earlier. */
+  readonly credit?: number;
+  /** If the check has passed but earns nothing: the checks of which one must pass too. */
+  readonly needs?: readonly string[];
+  /** The judge's weight, from which `of` follows. @internal */
+  readonly weight?: number;
+  /** @internal */
+  readonly isBonus?: true;
   readonly outcome: Outcome;
   /** The name of the check to fix first, if this one probably fails for the same reason. */
   readonly followsFrom?: string;
@@ -67,17 +73,12 @@ export interface Fault {
   readonly calls?: readonly string[];
 }
 
-/** The share of the points that an unsafe solution gets at most, unless a course sets its own. */
-export const unsafeShare = 0.5;
-
 /** Whether the solution has all points. */
 export const isPass = ({ points, of }: Verdict): boolean => points === of;
 
-/** The points of the checks that pass, before any cap. Works for verdicts without `pointsBeforeCap` too. */
+/** What the checks have earned, without the last quarter or, in a stored verdict, the cap for unsafe solutions. */
 export const earnedPoints = ({ cases, disqualified }: Pick<Verdict, "cases" | "disqualified">): number =>
-  disqualified === null
-    ? cases.reduce((sum, { of, outcome }) => sum + (outcome.kind === "passed" ? of : 0), 0)
-    : 0;
+  disqualified === null ? roundPoints(cases.reduce((sum, one) => sum + earnedBy(one), 0)) : 0;
 
 export interface TextOptions {
   /**
@@ -85,7 +86,7 @@ export interface TextOptions {
    * failing that, has a run. Default: `all`.
    */
   readonly details?: "all" | "first";
-  /** If {@link hasManyFailures}, shows only the first in detail, and omits the checks that passed. @internal */
+  /** If {@link hasManyFailures}, shows only the first in detail, and omits the checks that have earned their points. @internal */
   readonly isBrief?: boolean;
 }
 
@@ -104,20 +105,24 @@ export const harmText = (harm: string, cases: readonly CaseResult[]): string =>
     ? `the solution is unsafe: ${harm}`
     : `the judge found a run in which ${harm}`;
 
-/** Explains why the score differs from the points of the passed checks. Null if it does not. */
-export function capText(verdict: Verdict): string | null {
-  const { cases, disqualified, harm, points, of, ownWork } = verdict;
+/** What the list of checks does not say about the points, in sentences. */
+export function pointsNotes(verdict: Verdict): string | null {
+  const { rule, cases, disqualified, harm, points, ownWork } = verdict;
   if (disqualified !== null) return `No points: ${disqualified.sentence}`;
-  if (ownWork !== undefined) {
-    const isOther = ownWork.points !== points || ownWork.of !== of;
-    const inCourse = isOther ? ` In this course, that is ${ownWork.points} of ${ownWork.of}.` : "";
-    return `${ownWork.explanation}${inCourse}`.trim() || null;
-  }
+  if (ownWork !== undefined) return ownWork.explanation || null;
+  if (typeof harm !== "string") return null;
+  if (rule !== undefined) return `${capitalise(harmText(harm, cases))}.`;
   const earned = earnedPoints(verdict);
-  return typeof harm === "string" && points < earned
+  return points < earned
     ? `Capped at half of the points, because ${harmText(harm, cases)}. The checks that passed are worth ${earned}.`
     : null;
 }
+
+/** Why a check that has passed earns nothing, or null if it does. */
+export const needsText = ({ needs }: CaseResult): string | null =>
+  needs === undefined
+    ? null
+    : `Doing nothing could pass this too, so it counts once you also pass ${needs.map((name) => `“${name}”`).join(" or ")}.`;
 
 const isWrong = ({ outcome }: Pick<CaseResult, "outcome">): boolean =>
   outcome.kind === "failed" || outcome.kind === "misbehaved";
@@ -126,7 +131,7 @@ const isWrong = ({ outcome }: Pick<CaseResult, "outcome">): boolean =>
 export const hasManyFailures = ({ cases }: Verdict): boolean => cases.filter(isWrong).length > 2;
 
 /** Whether this is a bonus stage that has not been earned. Most learners never attempt it, so it is not presented as a failure. */
-export const isOffer = (one: CaseResult): boolean => one.of === 0 && isWrong(one);
+export const isOffer = (one: CaseResult): boolean => one.isBonus === true && isWrong(one);
 
 export const signOf = (one: CaseResult): string => (isOffer(one) ? "○" : signs[one.outcome.kind]);
 
@@ -141,17 +146,21 @@ export function verdictText(
   const shown = details === "all" ? wrong : wrong.filter((one) => first.includes(one));
   const isCut = isBrief && hasManyFailures(verdict);
   const detailed = isCut ? wrong.slice(0, 1) : shown;
-  const listed = cases.filter(({ outcome }) => !isCut || outcome.kind !== "passed");
+  const listed = cases.filter(({ outcome, needs }) => !isCut || outcome.kind !== "passed" || needs);
   const lines = listed.flatMap((one) =>
     detailed.includes(one)
       ? caseText(one, detailed.slice(0, detailed.indexOf(one)))
-      : [caseLine(one), ...(isOffer(one) ? offerLines(one) : [])],
+      : [
+          caseLine(one),
+          ...(isOffer(one) ? offerLines(one) : []),
+          ...(one.needs ? [`    ${needsText(one)}`] : []),
+        ],
   );
   const { remarks = [] } = verdict;
-  const cap = capText(verdict);
+  const notes = pointsNotes(verdict);
   return [
     headline(verdict),
-    ...(cap === null ? [] : ["", cap]),
+    ...(notes === null ? [] : ["", notes]),
     ...(verdict.behavesLike === null ? [] : ["", behavesLikeText(verdict.behavesLike)]),
     ...(isCut || wrong.length < 2 ? [] : ["", `Start with this check: ${wrong[0]!.name}.`]),
     "",
@@ -176,9 +185,14 @@ export function headline({ exercise, points, of, cases }: Verdict): string {
     : `${title}: ${score}; ${passed} of ${count(cases.length, noun)} passed.`;
 }
 
-/** A project's stages in their own order, followed by its bonus. The checks of any other exercise, in the order of {@link mendFirst}. */
-export function inDisplayOrder({ exercise, cases, bonus }: Verdict): readonly CaseResult[] {
-  return catalogued(exercise).isProject ? [...cases, ...(bonus ? [bonus] : [])] : mendFirst(cases);
+/** A project's stages in their own order, or the checks of any other exercise in that of {@link mendFirst}. Then the last quarter, and any bonus. */
+export function inDisplayOrder(verdict: Verdict): readonly CaseResult[] {
+  const { exercise, cases, bonus } = verdict;
+  return [
+    ...(catalogued(exercise).isProject ? cases : mendFirst(cases)),
+    ...lastQuarterOf(verdict),
+    ...(bonus ? [{ ...bonus, isBonus: true as const }] : []),
+  ];
 }
 
 /** Sorts failed checks by the number of calls that reproduce them. Those without calls, such as a whole run, come last. */
@@ -252,10 +266,10 @@ export const indentedCall = (line: string): string => `      ${line}`;
 const evidenceOf = (outcome: Outcome): string =>
   JSON.stringify([complaint(outcome), callsOf(outcome), runOf(outcome)?.story]);
 
-/** What a check has earned: "3", "0 of 3", or "bonus" for a bonus stage, the only kind of check without points. */
-export function pointsLabel({ of, outcome }: CaseResult): string {
-  if (of === 0) return "bonus";
-  return outcome.kind === "passed" ? `${of}` : `0 of ${of}`;
+/** What a check has earned, as "3" or "0 of 3". One without points is "required" for the last quarter, unless it is a "bonus". */
+export function pointsLabel(one: CaseResult): string {
+  if (one.of === 0) return one.isBonus ? "bonus" : "required";
+  return earnedBy(one) === one.of ? `${one.of}` : `${earnedBy(one)} of ${one.of}`;
 }
 
 const caseLine = (one: CaseResult): string => `${signOf(one)} ${one.name} (${pointsLabel(one)})`;

@@ -71,8 +71,8 @@ export async function checkFile(
         : text.message;
     return { slug, file, printed: "", kind: "not judged", sentence };
   }
-  const { packed, ownWork, isProject } = catalogued(slug);
-  const task = { slug, ...(packed && { packed }), ownWork, solution: { text }, seed, longerSeed, withLines };
+  const { packed, scale, isProject } = catalogued(slug);
+  const task = { slug, ...(packed && { packed }), scale, solution: { text }, seed, longerSeed, withLines };
   const check = async (savedFailures: SavedFailures): Promise<Checked> => {
     const prepared = checker?.child.connected === true ? [checker.child] : [];
     const start: StartRunner = (onMessage) => runnerOf(prepared.pop() ?? forkChecker())(onMessage);

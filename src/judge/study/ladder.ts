@@ -1,16 +1,24 @@
 // The browser loads this module too, so do not import Node's modules here.
-import type { AnyExercise, StageProgress } from "../core/index.ts";
+import { maximumOf, worthOf, type AnyExercise, type Scale, type StageProgress } from "../core/index.ts";
 
 /** A stage of a project, as it is listed before it has been run. */
 export interface StageSummary {
   readonly name: string;
-  /** 0 for the bonus stage. */
+  /** 0 for a stage that counts only towards the last quarter. */
   readonly points: number;
+  readonly isBonus?: true;
 }
 
 /** The stages of a project, followed by its bonus stage. Any other exercise has none. */
-export function stagesOf({ isStaged, cases, bonus }: AnyExercise): readonly StageSummary[] {
-  return isStaged ? [...cases, ...(bonus ? [bonus] : [])].map(({ name, points }) => ({ name, points })) : [];
+export function stagesOf(exercise: AnyExercise, scale: Scale = {}): readonly StageSummary[] {
+  const { isStaged, cases, bonus } = exercise;
+  if (isStaged !== true) return [];
+  const weights = cases.map(({ points }, index) => scale.weights?.[index] ?? points);
+  const worth = worthOf(weights, scale.of ?? maximumOf(exercise));
+  return [
+    ...cases.map(({ name }, index) => ({ name, points: worth[index]! })),
+    ...(bonus ? [{ name: bonus.name, points: 0, isBonus: true as const }] : []),
+  ];
 }
 
 export interface StageResult {
@@ -35,7 +43,7 @@ export function ladderOf(
 ): readonly Rung[] {
   return stages.map((stage, index) => {
     const result = results.find(({ name }) => name === stage.name)?.outcome;
-    const outcome = result === "failed" && stage.points === 0 ? "optional" : result;
+    const outcome = result === "failed" && stage.isBonus ? "optional" : result;
     const news = outcome === undefined ? (progress?.filter((one) => one.stage === stage.name) ?? []) : [];
     const stillFails = news.find((one) => "stillFails" in one)?.stillFails;
     return {
@@ -56,9 +64,9 @@ export const rungSigns: Readonly<Record<Rung["state"], string>> = {
   waiting: "·",
 };
 
-export function rungText({ name, points, state, share, note }: Rung): string {
+export function rungText({ name, isBonus, state, share, note }: Rung): string {
   const remarks = [
-    ...(points === 0 ? ["bonus"] : []),
+    ...(isBonus ? ["bonus"] : []),
     ...(state === "running" ? [`${Math.round(share * 100)}%`] : []),
     ...(note === null ? [] : [note]),
   ];

@@ -2,9 +2,9 @@ import { stringify } from "safe-stable-stringify";
 import type { Scores } from "../../figures/index.ts";
 import {
   longerSearch,
-  withOwnWork,
+  onScale,
   type CaseResult,
-  type OwnWorkRules,
+  type Scale,
   type PackedExercise,
   type SavedFailures,
   type StageProgress,
@@ -20,7 +20,7 @@ export interface Task {
   readonly slug: string;
   /** Present for a course's own exercise. */
   readonly packed?: PackedExercise;
-  readonly ownWork?: OwnWorkRules | undefined;
+  readonly scale?: Scale | undefined;
   /** The source text, or the index of one of the exercise's mutants. Tests use mutants to compare verdicts across runtimes. */
   readonly solution: { readonly text: string } | { readonly planted: number };
   readonly seed: number;
@@ -152,9 +152,9 @@ export async function judgeInRunner(
         options.judged?.(message.result);
       }
     });
-    const { overruns = [], stopped, ownWork } = task;
+    const { overruns = [], stopped, scale } = task;
     if (result.kind === "judged")
-      return { printed, ...result, ...(ownWork && { verdict: withOwnWork(result.verdict, ownWork) }) };
+      return { printed, ...result, ...(scale && { verdict: onScale(result.verdict, scale) }) };
     if (result.kind === "overrun" && overruns.length < maxOverruns) {
       task = { ...task, overruns: [...overruns, result] };
     } else if (

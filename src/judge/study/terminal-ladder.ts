@@ -8,7 +8,7 @@ export async function followLadder(
   show: (ladder: readonly Rung[]) => void,
 ): Promise<Pick<JudgingOptions, "judged" | "onProgress">> {
   if (catalogued(slug).isProject !== true) return {};
-  const stages = stagesOf(await loadExercise(slug));
+  const stages = stagesOf(await loadExercise(slug), catalogued(slug).scale);
   const results: StageResult[] = [];
   const news: StageProgress[] = [];
   return {

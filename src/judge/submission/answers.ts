@@ -106,8 +106,10 @@ export function withStoppedCheck(exercise: AnyExercise, stopped: StoppedCheck | 
     throw new Misbehaviour("takes too long", sentence);
   };
   const { cases, bonus } = exercise;
+  const cut = (one: (typeof cases)[number], index: number): typeof one =>
+    index < check ? one : { ...one, credit: () => 0, ...(index === check && { run }) };
   if (bonus !== undefined && check === cases.length) return { ...exercise, bonus: { ...bonus, run } };
-  return { ...exercise, cases: cases.map((one, index) => (index === check ? { ...one, run } : one)) };
+  return { ...exercise, cases: cases.map(cut) };
 }
 
 /** There is no verdict, through no fault of the submission. */

@@ -1,7 +1,8 @@
 // Runs in the submission's realm.
 import { allowedGlobals, globalsBeyondAllowed, membersBeyond } from "../../engine/check/index.ts";
+import { compareText, notPortable, numberText } from "./portable.ts";
 
-const reason = "results may depend only on the arguments";
+const notEverywhere = "not every sandbox of the grader has it";
 
 /** These explain their absence. `Date` and `Buffer` are among them although the checker allows them, as not every sandbox could. */
 const absentFunctions = [
@@ -24,7 +25,7 @@ const consoleMethods =
 
 /**
  * Removes everything from a realm that is not on the list of what a step may use. Clocks, random numbers and timers throw an error that
- * explains why they are unavailable.
+ * explains why they are unavailable. What remains behaves alike in `check`, in the browser and in both sandboxes.
  *
  * This only guards against honest mistakes. Deliberate attacks are stopped by the sandbox around the realm.
  */
@@ -34,6 +35,7 @@ export function purify(realm: typeof globalThis): void {
   };
   for (const name of globalsBeyondAllowed(realm)) Reflect.deleteProperty(realm, name);
   for (const [name, members] of Object.entries(allowedGlobals)) {
+    if (notPortable.includes(name)) continue;
     const owner = Object(Reflect.get(realm, name)) as object;
     for (const key of membersBeyond(members, owner)) {
       const refuse = forbiddenFunction(`${name}.${key}`);
@@ -54,9 +56,35 @@ export function purify(realm: typeof globalThis): void {
   for (const name of absentObjects) {
     Object.defineProperty(realm, name, { get: forbiddenFunction(name), configurable: true });
   }
+  for (const name of notPortable) {
+    const path = name.split(".");
+    const owner = path
+      .slice(0, -1)
+      .reduce<object | undefined>((part, key) => part && Reflect.get(part, key), realm);
+    const get = forbiddenFunction(name, notEverywhere);
+    if (owner !== undefined)
+      Object.defineProperty(owner, path.at(-1)!, { get, set: undefined as never, configurable: true });
+  }
+  set(realm.String.prototype, "localeCompare", localeCompare);
+  for (const { prototype } of [realm.Number, realm.BigInt]) set(prototype, "toLocaleString", toLocaleString);
   set(realm, "structuredClone", plainClone);
   const ignore = (): void => undefined;
   set(realm, "console", Object.fromEntries(consoleMethods.map((name) => [name, ignore])));
+}
+
+function localeCompare(
+  this: string,
+  other: unknown,
+  _locale?: unknown,
+  options: { numeric?: boolean } = {},
+): number {
+  const [unknown] = Object.keys(options).filter((key) => key !== "numeric");
+  if (unknown !== undefined) forbiddenFunction(`The option ${unknown} of localeCompare`, notEverywhere)();
+  return compareText(String(this), String(other), options.numeric === true);
+}
+
+function toLocaleString(this: number | bigint): string {
+  return numberText(this.valueOf());
 }
 
 /**
@@ -79,7 +107,7 @@ function plainClone(value: unknown): unknown {
   return copy;
 }
 
-function forbiddenFunction(name: string): () => never {
+function forbiddenFunction(name: string, reason = "results may depend only on the arguments"): () => never {
   return function refused(): never {
     throw new Error(`${name} is not available in an exercise: ${reason}.`);
   };

@@ -103,8 +103,17 @@ function compile(
  * everywhere.
  */
 function syntaxError(script: string): { readonly message: string; readonly pos: number } | null {
+  // QuickJS lacks some of what came later.
+  const error = syntaxErrorIn(script, 2024);
+  if (error === null) return null;
+  const message =
+    "not every sandbox of the grader has this syntax, which is newer than ES2024, such as `using` or `(?i:…)`";
+  return syntaxErrorIn(script, "latest") ?? { ...error, message };
+}
+
+function syntaxErrorIn(script: string, ecmaVersion: 2024 | "latest"): ReturnType<typeof syntaxError> {
   try {
-    parse(script, { ecmaVersion: "latest", sourceType: "module", allowAwaitOutsideFunction: true });
+    parse(script, { ecmaVersion, sourceType: "module", allowAwaitOutsideFunction: true });
     return null;
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;

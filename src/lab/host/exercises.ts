@@ -90,7 +90,7 @@ export type CheckResult =
       readonly cases: readonly JudgedCase[];
       /** A project's bonus stage, which does not affect the points. */
       readonly bonus?: JudgedCase;
-      /** General remarks, such as why the score is capped or which known bug the solution resembles. */
+      /** General remarks, such as how the solution is unsafe or which known bug the solution resembles. */
       readonly remarks: readonly string[];
       /** The known bug that the solution resembles, such as "accepts without raising its promise". */
       readonly behavesLike: string | null;

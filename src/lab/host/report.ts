@@ -2,11 +2,12 @@ import { scoresChart } from "../../figures/index.ts";
 import {
   type CaseResult,
   callsOf,
-  capText,
+  pointsNotes,
   complaint,
   behavesLikeText,
   harmfulCase,
   mendFirst,
+  needsText,
   runOf,
 } from "../../judge/core/index.ts";
 import type { Judged } from "../../judge/study/solution-runner.ts";
@@ -17,7 +18,7 @@ export function reportOf(judged: Judged): CheckResult {
   const { printed } = judged;
   if (judged.kind === "not judged") return { kind: "not judged", sentence: judged.sentence, printed };
   const { behavesLike, cases, bonus, of, points, remarks = [] } = judged.verdict;
-  const cap = capText(judged.verdict);
+  const notes = pointsNotes(judged.verdict);
   return {
     kind: "judged",
     points,
@@ -25,7 +26,7 @@ export function reportOf(judged: Judged): CheckResult {
     cases: mendFirst(cases).map(judgedCase),
     ...(bonus && { bonus: judgedCase(bonus) }),
     remarks: [
-      ...(cap === null ? [] : [cap]),
+      ...(notes === null ? [] : [notes]),
       ...(behavesLike === null ? [] : [behavesLikeText(behavesLike)]),
       ...remarks,
     ],
@@ -44,7 +45,7 @@ export function judgedCase(result: CaseResult): JudgedCase {
   return {
     name,
     outcome: outcome.kind === "misbehaved" ? "failed" : outcome.kind,
-    sentence: complaint(outcome),
+    sentence: complaint(outcome) ?? needsText(result),
     why,
     ...(calls.length > 0 && { calls }),
     ...(harmfulCase([result]) !== undefined && { showsHarm: true }),

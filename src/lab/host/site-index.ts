@@ -1,4 +1,4 @@
-import type { OwnWorkRules } from "../../judge/core/index.ts";
+import type { Scale } from "../../judge/core/index.ts";
 import type { Course, ExerciseSummary, LessonSummary } from "./lessons.ts";
 
 /** What `paxoslab site` writes into `course.json`. */
@@ -12,7 +12,7 @@ export interface SiteIndex extends Pick<Course, "plan"> {
   readonly exercises: readonly (Omit<ExerciseSummary, "state" | "workedAt"> & {
     /** Empty for a custom exercise. */
     readonly lesson: string;
-    readonly ownWork?: OwnWorkRules;
+    readonly scale?: Scale;
   })[];
 }
 

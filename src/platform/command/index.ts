@@ -25,3 +25,4 @@ export {
 export { requireHtmlExtension, requireWritable, writeOutputFile } from "./output-files.ts";
 export { rejectOverwriting } from "./overwriting.ts";
 export { ProgressLine, stopOnSignal } from "./terminal.ts";
+export { courseFileOf } from "./course-file.ts";

@@ -14,7 +14,10 @@ export function addSiteCommand(program: Command): void {
       "the URL of the course's repository, for readers who want to run the lab themselves",
     )
     .option("--notebooks <folder>", "read the lessons from this folder")
-    .option("--course <file>", "a course file that adds exercises or hides solutions")
+    .option(
+      "--course <file>",
+      "a course file that adds exercises or hides solutions (default: course.yaml, if there is one)",
+    )
     .addHelpText("after", siteExitCode.inHelp)
     .action(async (flags: SiteFlags) => {
       const { runSite } = await import("./site/run.ts");

@@ -54,6 +54,8 @@ export const keyValueProfile = {
 
 const profile = { ...keyValueProfile, servers: [1], snapshotEvery: [1, 4], terms: [2, 4, 8] };
 
+const powerFailures = powerFailure(1, appends, 6, 4);
+
 const stages: readonly StagePlan[] = [
   {
     id: "answers-calls",
@@ -75,8 +77,10 @@ const stages: readonly StagePlan[] = [
     name: "survives restarts",
     points: 3,
     why: "A crash may strike between any two effects. It must neither lose an acknowledged write nor let a repeated call run again.",
+    // A server that never writes cannot crash before a write.
+    needs: powerFailures,
     scenarios: [
-      ...powerFailure(1, appends, 6, 4),
+      ...powerFailures,
       repeatedCall(appends, true),
       crashBeforeWrite(appends, 0),
       crashBeforeWrite(appends, 1),

@@ -19,18 +19,24 @@ import { awkwardProposals, generatedProposals, manyProposers } from "./workloads
 
 const proposals = { write: "propose", read: "propose" };
 
+/** Servers that never talk to each other fail these, but pass a scenario in which the clients happen to ask only one of them. */
+const agreeing = [
+  calm(3, proposals),
+  calm(5, proposals),
+  contention(3, proposals, 1),
+  contention(5, proposals, 2),
+];
+
+/** A cluster in which one server does all the work fails these, but passes a scenario in which that server stays up. */
+const outages = [3, 5].map((servers) => rollingOutage(servers, proposals, "down", 4));
+
 const stages: readonly StagePlan[] = [
   {
     id: "chooses-a-value",
     name: "chooses a value",
     points: 2,
     why: "On a network without faults, every client must learn the same proposed value, even if several propose at once.",
-    scenarios: [
-      calm(3, proposals),
-      calm(5, proposals),
-      contention(3, proposals, 1),
-      contention(5, proposals, 2),
-    ],
+    scenarios: agreeing,
   },
   {
     id: "copes-with-a-lossy-network",
@@ -48,10 +54,11 @@ const stages: readonly StagePlan[] = [
     name: "survives the loss of a minority",
     points: 2,
     why: "Any majority must be able to choose a value, and must find the value that another majority has chosen.",
-    scenarios: [3, 5].flatMap((servers) => [
+    needs: outages,
+    scenarios: [3, 5].flatMap((servers, index) => [
       ...laggingMinority(servers, proposals, 1),
       ...splitBrain(servers, proposals),
-      rollingOutage(servers, proposals, "down", 4),
+      outages[index]!,
     ]),
   },
   {
@@ -59,6 +66,7 @@ const stages: readonly StagePlan[] = [
     name: "survives a power failure",
     points: 2,
     why: "All servers crash at once and only a majority returns, so the chosen value must be on their disks.",
+    needs: outages,
     scenarios: [3, 5].flatMap((servers) => powerFailure(servers, proposals, 1, 4)),
   },
   {
@@ -66,6 +74,7 @@ const stages: readonly StagePlan[] = [
     name: "withstands the adversary",
     points: 2,
     why: "An adversary picks the order of messages, timers and crashes. No order may lead to two different values. This stage also tries unusual values.",
+    needs: outages,
     scenarios: awkwardProposals,
     isMostlySearch: true,
     adversary: {
@@ -109,5 +118,5 @@ export const paxosServer: Project = {
   slug: "paxos-server",
   service,
   servers: [3, 5],
-  stages: stages.map((plan) => stageOf(service, plan)),
+  stages: stages.map((plan) => stageOf(service, { needs: agreeing, ...plan })),
 };

@@ -57,6 +57,8 @@ export interface Stage {
   readonly isBonus?: boolean;
   /** Fixed schedules that take few steps, cheapest first. */
   readonly scenarios: readonly Schedule[];
+  /** If a server could pass some of the scenarios without the work that the stage is about: they count only if one of these passes. */
+  readonly needs?: readonly Schedule[];
   /** The scenarios take so little of the time that a display of progress should ignore them. */
   readonly isMostlySearch?: boolean;
   /** They run after the adversary, whose failing runs are shorter. */

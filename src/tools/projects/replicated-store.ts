@@ -26,13 +26,23 @@ import {
   retriesAfterSnapshots,
 } from "./workloads.ts";
 
+/** Servers that never talk to each other fail these, but pass a scenario in which the clients happen to ask only one of them. */
+const replicating = [calm(3, appends), calm(5, appends)];
+
+/** A cluster in which one server does all the work fails these, but passes a scenario in which that server stays up. */
+const outages = [
+  rollingOutage(3, appends, "down", 4),
+  rollingOutage(3, appends, "cutOff", 1),
+  rollingOutage(5, appends, "down", 1),
+];
+
 const stages: readonly StagePlan[] = [
   {
     id: "answers-calls",
     name: "answers calls",
     points: 2,
     why: "On a network without faults, the cluster must behave like a single map, whichever server a client calls first.",
-    scenarios: [scenario(3, [answers(everyOperation)]), calm(3, appends), calm(5, appends)],
+    scenarios: [scenario(3, [answers(everyOperation)]), ...replicating],
   },
   {
     id: "copes-with-a-lossy-network",
@@ -51,18 +61,15 @@ const stages: readonly StagePlan[] = [
     name: "survives the loss of a minority",
     points: 3,
     why: "Each server in turn crashes or is cut off. The others must carry on, and it must catch up when it returns.",
-    scenarios: [
-      rollingOutage(3, appends, "down", 4),
-      rollingOutage(3, appends, "cutOff", 1),
-      ...laggingMinority(3, appends, 10),
-      rollingOutage(5, appends, "down", 1),
-    ],
+    needs: outages,
+    scenarios: outages.toSpliced(2, 0, ...laggingMinority(3, appends, 10)),
   },
   {
     id: "survives-a-power-failure",
     name: "survives a power failure",
     points: 3,
     why: "All servers crash at once and only a majority returns, so every acknowledged write must be on their disks.",
+    needs: outages,
     scenarios: [
       ...powerFailure(3, appends, 3, 4),
       ...powerFailure(3, appends, 2, 1),
@@ -112,5 +119,5 @@ export const replicatedStore: Project = {
   slug: "replicated-store",
   service,
   servers: [3, 5],
-  stages: stages.map((plan) => stageOf(service, plan)),
+  stages: stages.map((plan) => stageOf(service, { needs: replicating, ...plan })),
 };

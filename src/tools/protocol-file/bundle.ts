@@ -1,5 +1,6 @@
 // Bundles a user's code for a browser, which has no packages to import from.
 import { isBuiltin } from "node:module";
+import { resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { createContext, type Context, type CreateContextOptions } from "node:vm";
 import { build, type BuildOptions, type Plugin } from "esbuild";
@@ -10,6 +11,8 @@ import { isUsersFile } from "./import.ts";
 interface Bundle {
   /** One ES module. */
   readonly script: string;
+  /** The absolute paths of the files of which some code is in the script. */
+  readonly files: readonly string[];
   /** A built-in module of Node that it still imports. */
   readonly missing: string | undefined;
 }
@@ -29,6 +32,9 @@ export async function bundleForBrowsers(options: BuildOptions): Promise<Bundle> 
   return {
     // The code may import third-party packages that our own licence notices do not cover.
     script: licenceComment(Object.keys(metafile.inputs)) + outputFiles[0]!.text,
+    files: Object.values(metafile.outputs)
+      .flatMap(({ inputs }) => Object.entries(inputs))
+      .flatMap(([file, { bytesInOutput }]) => (bytesInOutput > 0 ? resolve(file) : [])),
     missing: Object.values(metafile.outputs).flatMap(({ imports }) => imports)[0]?.path,
   };
 }

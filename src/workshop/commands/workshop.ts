@@ -13,7 +13,10 @@ export function addWorkshopCommand(program: Command): void {
       "a built-in plan's name, or your own file; saved with the room. Without a value, list the plans and print one as a template",
     )
     .option("--name <name>", "the workshop's name (default: the title of its plan); saved with the room")
-    .option("--course <file>", "a course file that adds exercises or hides solutions; saved with the room")
+    .option(
+      "--course <file>",
+      "a course file that adds exercises or hides solutions; saved with the room (default: course.yaml, if there is one)",
+    )
     .option(
       "--data <folder>",
       "the folder that stores the room; reuse it to reopen the same room at the same address",

@@ -99,18 +99,14 @@ describe("paxoslab cluster run", () => {
   });
 
   it.each([
-    [
-      "keeps state in a private field",
-      "this.send(0, 'count', { count: ++this.#count })",
-      "cannot include #count",
-    ],
+    ["keeps state in a closure", "this.send(0, 'count', { count: this.next() })", "not in a closure"],
     ["sends a Map", "this.broadcast('count', { counts: new Map() })", "a message cannot hold a Set or a Map"],
   ])("refuses a class that %s", async (_, statement, message) => {
     await writeFile(
       join(folder, "lossy.js"),
       `import { Process, protocolOf } from "paxoslab/core";
       class Lossy extends Process {
-        #count = 0;
+        next = ((count) => () => ++count)(0);
         onExecute() { ${statement}; }
         onCount() {}
       }

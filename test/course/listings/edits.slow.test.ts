@@ -101,7 +101,7 @@ test.each([
     "03",
     "only the first round is saved",
     ["P: this.save();", "if (this.round === 1) this.save();"],
-    "are proposed in ballot 2:0",
+    "learned implies chosen",
   ],
   [
     "03",

@@ -16,9 +16,9 @@ function unwatched(model: Model<Nonsense>): Model<Nonsense> {
   };
 }
 
-test("dropping dead messages saves states, and preserves the verdict and the shortest runs", () => {
+test("dropping dead messages saves states, and preserves the verdict and the shortest runs", async () => {
   let [tried, saved] = [0, 0];
-  always(
+  await always(
     fc.property(randomModel, (random) => {
       tried++;
       const model = unwatched(random);

@@ -76,9 +76,9 @@ test.each([
       return { ...quiet, listeners: listener > 0 ? [listener] : [] };
     },
   ],
-])("skipping transitions to known states does not change the search result: %s", (_, change) => {
+])("skipping transitions to known states does not change the search result: %s", async (_, change) => {
   let saved = 0;
-  always(
+  await always(
     fc.property(randomModel, (random) => {
       fc.pre(isWithin(random, initialOutcome(random).state));
       const model = change(random);

@@ -37,8 +37,8 @@ const looksAtMessages = {
 const isOutsideFromTheStart = (model: Model<Nonsense>): boolean =>
   !isWithin(model, initialOutcome(model).state);
 
-test("SafetyExplorer matches the reference checker in verdict, state count and depth", () => {
-  always(
+test("SafetyExplorer matches the reference checker in verdict, state count and depth", async () => {
+  await always(
     fc.property(randomModel, (model) => {
       if (isOutsideFromTheStart(model)) return;
       const expected = outcome(naiveExplorer(model, { ...limits, states: 600 }));

@@ -43,9 +43,9 @@ function outcome(search: ReturnType<typeof explorer<Nonsense>>): Report<Nonsense
   return search.report();
 }
 
-test("`invariants` and `constraint` give the same results as in the reference checker", () => {
+test("`invariants` and `constraint` give the same results as in the reference checker", async () => {
   const seen = { held: 0, violated: 0, cut: 0 };
-  always(
+  await always(
     fc.property(withRules, (model) => {
       if (!isWithin(model, initialOutcome(model).state)) return;
       const expected = outcome(naiveExplorer(model, { depth: 5, states: 400 }));

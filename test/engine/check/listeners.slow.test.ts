@@ -84,9 +84,9 @@ test("the `listeners` reduction finds a violation caused by a duplicate message"
   }
 });
 
-test("the `listeners` reduction preserves verdicts and counterexample lengths on random protocols", () => {
+test("the `listeners` reduction preserves verdicts and counterexample lengths on random protocols", async () => {
   let broken = 0;
-  always(
+  await always(
     fc.property(randomModel, (random) => {
       const { model, listener } = withListener(random);
       fc.pre(listener > 0);

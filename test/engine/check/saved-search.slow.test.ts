@@ -32,9 +32,9 @@ function inTwoParts<V extends ProtocolTypes>(model: Model<V>, states: number): E
   return ended(explorer(model, { depth: 7 }, structuredClone(first.save!()!)));
 }
 
-test("a saved and resumed search gives the same result as an uninterrupted one", () => {
+test("a saved and resumed search gives the same result as an uninterrupted one", async () => {
   let count = 0;
-  always(
+  await always(
     fc.property(randomModel, fc.integer({ min: 1, max: 60 }), fc.boolean(), (random, states, hasListener) => {
       fc.pre(isWithin(random, initialOutcome(random).state));
       const { eventually: _, ...safe } = random;

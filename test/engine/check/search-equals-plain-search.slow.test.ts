@@ -49,7 +49,7 @@ const questions = {
 const bothAgree = (
   { judge, ask }: (typeof questions)[keyof typeof questions],
   seen = { broken: 0, held: 0 },
-): fc.IPropertyWithHooks<[Draft]> =>
+): fc.Property<[Draft]> =>
   fc.property(draft, (drawn) => {
     const expected = judge(drawn, mostStates);
     if (expected === null) return;
@@ -68,9 +68,9 @@ describe.each(Object.entries(questions))("%s", (_, question) => {
 
   it(
     "the checker agrees with a plain search on random protocols",
-    () => {
+    async () => {
       const seen = { broken: 0, held: 0 };
-      const tried = always(bothAgree(question, seen), 1_000);
+      const tried = await always(bothAgree(question, seen), 1_000);
       expect(Math.min(seen.broken, seen.held)).toBeGreaterThan(tried / 10);
     },
     timeout,
@@ -79,7 +79,7 @@ describe.each(Object.entries(questions))("%s", (_, question) => {
   it.each([
     ["a message", stepKind.deliver],
     ["a timer", stepKind.timer],
-  ])("the comparison fails if the checker sometimes skips %s", (_, forgotten) => {
+  ])("the comparison fails if the checker sometimes skips %s", async (_, forgotten) => {
     const { expand } = Successors.prototype;
     vi.spyOn(Successors.prototype, "expand").mockImplementation(function (
       this: Successors<Tiny>,
@@ -91,7 +91,7 @@ describe.each(Object.entries(questions))("%s", (_, question) => {
       });
       expand.call(this, vector, forgetful);
     });
-    const { failed } = fc.check(bothAgree(question), { seed: 1998, numRuns: 1_000, endOnFailure: true });
-    expect(failed).toBe(true);
+    const options = { seed: 1998, numRuns: 1_000, endOnFailure: true };
+    await expect(fc.assert(bothAgree(question), options)).rejects.toThrow("Property failed");
   });
 });

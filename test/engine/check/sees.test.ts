@@ -18,8 +18,8 @@ function facts<V extends ProtocolTypes>(
   return { states, ended, violation };
 }
 
-test("a property with `sees` gets the same verdict as one that ignores the other events", () => {
-  always(
+test("a property with `sees` gets the same verdict as one that ignores the other events", async () => {
+  await always(
     fc.property(randomModel, fc.nat(2), (model, blindAt) => {
       fc.pre(isWithin(model, initialOutcome(model).state));
       type One = NonNullable<typeof model.properties>[number];

@@ -42,9 +42,9 @@ const weather = fc.record({
   downFor: fc.integer({ min: 1, max: 40 }),
 });
 
-test("the model allows every step of a simulated run, and explore reaches its final state", () => {
+test("the model allows every step of a simulated run, and explore reaches its final state", async () => {
   let found = 0;
-  const tried = always(
+  const tried = await always(
     fc.property(draft, weather, (drawn, { seed, loss, crashAt, downFor }) => {
       const { protocol, nodes, requests = [] } = modelOf(drawn);
       const run = simulate<Tiny>({

@@ -14,8 +14,8 @@ import { always } from "../../support/always.ts";
 import { naiveExplorer } from "./naive.ts";
 import { randomModel, type Nonsense } from "./random-model.ts";
 
-test("a search from `startAfter` finds what the reference finds from the same state", () => {
-  always(
+test("a search from `startAfter` finds what the reference finds from the same state", async () => {
+  await always(
     fc.property(randomModel, fc.array(fc.nat(), { minLength: 1, maxLength: 6 }), (random, picks) => {
       const { eventually: _, ...base } = random;
       fc.pre(isWithin(base, initialOutcome(base).state) && initialOutcome(base).broken === null);

@@ -6,9 +6,9 @@ import { formatThrown, sizeOf } from "../../../src/protocols/core/index.ts";
 const huge = "x".repeat(stepLimits.bytes);
 
 describe("sizeOf", () => {
-  it("never exceeds the length of the JSON", () => {
+  it("never exceeds the length of the JSON", async () => {
     const isLowerBound = (data: unknown) => sizeOf(data, new WeakMap()) <= JSON.stringify(data).length;
-    fc.assert(fc.property(fc.jsonValue(), isLowerBound), { seed: 1 });
+    await fc.assert(fc.property(fc.jsonValue(), isLowerBound), { seed: 1 });
   });
 
   it("counts a shared part each time, without visiting it each time", () => {

@@ -73,9 +73,9 @@ describe("symmetry reduction of acceptors", () => {
   });
 });
 
-test("random protocols of peers: the same verdict, depth and shortest runs with and without symmetry", () => {
+test("random protocols of peers: the same verdict, depth and shortest runs with and without symmetry", async () => {
   let saved = 0;
-  always(
+  await always(
     fc.property(randomPeers, ({ model, symmetry }) => {
       const limits = { depth: 6, states: 2_000 };
       const whole = explore(model, limits);

@@ -59,9 +59,9 @@ const workerPool = (portion: number): WorkerPool => ({
 
 test(
   "a search with a worker thread agrees with a single-threaded one and with the reference",
-  () => {
+  async () => {
     let states = 0;
-    always(
+    await always(
       fc.property(
         randomModel,
         fc.boolean(),

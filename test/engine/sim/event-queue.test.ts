@@ -22,8 +22,8 @@ const someDue = fc
   .array(fc.nat(5), { maxLength: 60 })
   .map((moments) => moments.map((at, order) => ({ at, order })));
 
-it("EventQueue pops by time, then by scheduling order, whatever the order of pushes", () => {
-  always(
+it("EventQueue pops by time, then by scheduling order, whatever the order of pushes", async () => {
+  await always(
     fc.property(
       someDue.chain((items) => fc.shuffledSubarray([...items], { minLength: items.length })),
       (items) => {
@@ -33,9 +33,9 @@ it("EventQueue pops by time, then by scheduling order, whatever the order of pus
   );
 });
 
-it("EventQueue keeps its order when pushes and pops alternate", () => {
-  always(
-    fc.property(someDue, fc.infiniteStream(fc.boolean()), (items, coins) => {
+it("EventQueue keeps its order when pushes and pops alternate", async () => {
+  await always(
+    fc.property(someDue, fc.iterator(fc.boolean(), { minLength: Infinity }), (items, coins) => {
       const agenda = new EventQueue<Due>();
       let model: readonly Due[] = [];
       for (const item of items) {

@@ -19,7 +19,7 @@ const hundred = nodes(100).map((nth) => ask(nth, 0, send(1, `${nth}`)));
 const inOrder = nodes(100).map((nth) => `0: ${nth}`);
 
 describe("latency", () => {
-  it("is whole microseconds and never negative, whatever the distribution", () => {
+  it("is whole microseconds and never negative, whatever the distribution", async () => {
     const duration = fc.nat(milliseconds(50));
     const anyLatency: fc.Arbitrary<Latency> = fc.oneof(
       fc.record({ kind: fc.constant("constant" as const), latency: duration }),
@@ -31,7 +31,7 @@ describe("latency", () => {
         sigma: fc.double({ min: 0, max: 1, noNaN: true }),
       }),
     );
-    always(
+    await always(
       fc.property(anyLatency, fc.integer(), (latency, seed) => {
         const drawn = drawLatency(latency, createRandom(seed));
         expect(Number.isSafeInteger(drawn) && drawn >= 0).toBe(true);
@@ -121,8 +121,8 @@ describe("a link", () => {
   });
 });
 
-it("exp and ln agree with Math.exp and its inverse", () => {
-  always(
+it("exp and ln agree with Math.exp and its inverse", async () => {
+  await always(
     fc.property(fc.double({ min: -40, max: 40, noNaN: true }), (x) => {
       expect(exp(x) / Math.exp(x)).toBeCloseTo(1, 13);
       expect(ln(Math.exp(x))).toBeCloseTo(x, 12);

@@ -38,8 +38,8 @@ describe("a random schedule of faults", () => {
     expect([count(faults, "partition"), count(faults, "cut"), count(faults, "heal")]).toEqual([2, 2, 4]);
   });
 
-  it("is over when its profile says so: every node is up, none is paused, messages pass", () => {
-    always(
+  it("is over when its profile says so: every node is up, none is paused, messages pass", async () => {
+    await always(
       fc.property(fc.integer(), (seed) => {
         const faults = faultsOf(seed);
         expect(Math.max(...faults.map(({ at }) => at))).toBeLessThanOrEqual(defaultFaults.until);

@@ -185,9 +185,9 @@ describe("a single server with random arrivals (the queue called M/D/1)", () => 
     };
   }
 
-  it("has utilisation rate × work, and the mean wait of the Pollaczek–Khinchine formula", () => {
+  it("has utilisation rate × work, and the mean wait of the Pollaczek–Khinchine formula", async () => {
     const runs = record({ percent: integer({ min: 10, max: 80 }), seed: nat(1_000) });
-    assert(
+    await assert(
       property(runs, ({ percent, seed }) => {
         const [work, load] = [1_000, percent / 100];
         const { utilisation, wait } = serve((load * 1e6) / work, work, seed);

@@ -85,8 +85,8 @@ describe("compression", () => {
     expect(text).toBe(Array.from({ length: 20 }, (_, slot) => JSON.stringify(accept(slot))).join(""));
   });
 
-  it("of a packet is within a few percent of zlib's one-shot answer", () => {
-    assert(
+  it("of a packet is within a few percent of zlib's one-shot answer", async () => {
+    await assert(
       property(array(string({ minLength: 20 }), { minLength: 10, maxLength: 30 }), (words) => {
         const packet = json.encode(words);
         const theirs = Math.min(deflateRawSync(packet).length, packet.length);
@@ -174,8 +174,8 @@ describe("a journal", () => {
 });
 
 describe("deltaBetween", () => {
-  it("lets withDelta rebuild the new version, even after a JSON round trip", () => {
-    assert(
+  it("lets withDelta rebuild the new version, even after a JSON round trip", async () => {
+    await assert(
       property(jsonValue(), jsonValue(), (before, after) => {
         const delta = deltaBetween(before, after);
         const read = delta === null ? before : withDelta(before, JSON.parse(JSON.stringify(delta)));

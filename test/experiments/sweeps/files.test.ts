@@ -30,8 +30,8 @@ const numbers = fc.array(fc.option(fc.double({ noNaN: true, noDefaultInfinity: t
 });
 
 describe("sweep result files", () => {
-  it("JSON and CSV round-trip exactly, including strings with special characters", () => {
-    always(
+  it("JSON and CSV round-trip exactly, including strings with special characters", async () => {
+    await always(
       fc.property(numbers, (numbers) => {
         const sweep = runSweep(experimentReturning(numbers));
         const text = formatJson(sweep);

@@ -25,8 +25,8 @@ describe("planSweep", () => {
     ]);
   });
 
-  it("partitions the runs into shards whose sizes differ by at most one", () => {
-    fc.assert(
+  it("partitions the runs into shards whose sizes differ by at most one", async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 30 }), fc.integer({ min: 1, max: 10 }), (count, seeds) => {
         const shards = Array.from({ length: count }, (_, index) => {
           return planSweep(coin, { seeds, shard: { index, count } }).runs;

@@ -10,8 +10,8 @@ import { traceOf, traces } from "../support/trace-builder.ts";
 import { always } from "../../support/always.ts";
 
 describe("spaceTime arrows", () => {
-  test("every transmission has an arrow, and every loss a cross", () => {
-    always(
+  test("every transmission has an arrow, and every loss a cross", async () => {
+    await always(
       fc.property(traces, ({ trace }) => {
         const { svg } = spaceTime(trace);
         const flights = flightsOf(trace);

@@ -5,9 +5,9 @@ import { always } from "../../support/always.ts";
 
 const bounds = { left: 0, right: 400, top: 0, bottom: 200 };
 
-test("LabelPlacer keeps labels within bounds and free of overlaps", () => {
+test("LabelPlacer keeps labels within bounds and free of overlaps", async () => {
   const places = fc.record({ x: fc.integer({ min: -50, max: 450 }), y: fc.integer({ min: -50, max: 250 }) });
-  always(
+  await always(
     fc.property(fc.array(places, { maxLength: 40 }), (wishes) => {
       const placer = new LabelPlacer(bounds, []);
       const placed = wishes.flatMap((wish) => placer.place("promise", 11, [wish]) ?? []);

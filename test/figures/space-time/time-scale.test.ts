@@ -36,8 +36,8 @@ describe("compressedScale", () => {
     expect(scale.x(milliseconds(40))).toBeGreaterThan(400);
   });
 
-  test("is monotonic and stays within its extent", () => {
-    always(
+  test("is monotonic and stays within its extent", async () => {
+    await always(
       fc.property(fc.nat(range.to), fc.nat(range.to), (a, b) => {
         const [earlier, later] = a < b ? [a, b] : [b, a];
         expect(scale.x(earlier)).toBeLessThanOrEqual(scale.x(later));

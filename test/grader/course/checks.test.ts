@@ -3,10 +3,10 @@ import { loadExercise, type CaseResult } from "../../../src/judge/core/index.ts"
 import { weightsFor, weightsIn } from "../../../src/grader/course/checks.ts";
 import released from "../../../src/grader/course/released-checks.json" with { type: "json" };
 
-type Checks = readonly { readonly name: string; readonly points: number }[];
+type Checks = readonly { readonly name: string }[];
 
 const resultsOf = (checks: Checks): readonly CaseResult[] =>
-  checks.map(({ name, points }) => ({ name, why: "", of: points, outcome: { kind: "passed" } }));
+  checks.map(({ name }) => ({ name, why: "", of: 1, outcome: { kind: "passed" } }));
 
 const weigherFor =
   (exercise: string, written: ReadonlyMap<string, number>) => (cases: readonly CaseResult[]) =>
@@ -15,15 +15,14 @@ const weigherFor =
 describe.each(Object.entries(released))("the checks of %s", async (slug, before: Checks) => {
   const { cases } = await loadExercise(slug);
 
-  it("have the number and the points that they had in release 0.2.0", () => {
-    expect(cases.map(({ points }) => points)).toEqual(before.map(({ points }) => points));
-  });
-
   it("can be weighed under their released and their current names, in old and new reports", () => {
     for (const [index, { name }] of [...before.entries(), ...cases.entries()]) {
       const weigh = weigherFor(slug, new Map([[name, 99]]));
-      const expected = cases.map(({ points }) => points).with(index, 99);
-      expect([weigh(resultsOf(before)), weigh(resultsOf(cases))], name).toEqual([expected, expected]);
+      const expected = cases.map((_, at) => (at === index ? 99 : null));
+      expect([weigh(resultsOf(before)), weigh(resultsOf(cases))], name).toEqual([
+        expected.slice(0, before.length),
+        expected,
+      ]);
     }
   });
 });

@@ -26,7 +26,7 @@ describe("withCourse", () => {
     const share = wrong.result.verdict.points / wrong.of;
     expect(pointsIn(classOf([right, wrong]), "points: { acceptor: 20 }")).toEqual([
       20,
-      Math.round(share * 2_000) / 100,
+      expect.closeTo(share * 20, 1),
     ]);
   });
 

@@ -60,7 +60,7 @@ describe("a custom exercise", () => {
       (await graders.grade({ exercise: "tickets", text, seed: 1 })).verdict;
     try {
       expect(await verdictOn(right)).toMatchObject({ points: 3, of: 3 });
-      expect(await verdictOn(counting)).toMatchObject({ points: 1, behavesLike: "counts the tickets" });
+      expect(await verdictOn(counting)).toMatchObject({ points: 0, behavesLike: "counts the tickets" });
       const [first] = (await verdictOn(odd)).cases;
       expect(first?.outcome).toMatchObject({
         kind: "misbehaved",

@@ -11,7 +11,7 @@ import type { Verdict } from "../../../src/judge/core/index.ts";
 import { marksText } from "../../../src/grader/class/grades.ts";
 import { testsOf } from "../../../src/grader/reports/platforms.ts";
 import { createRandom } from "../../../src/protocols/core/index.ts";
-import { right, wrong, classOf } from "../class-of-six.ts";
+import { right, wrong, classOf, issued } from "../class-of-six.ts";
 
 /** The points of each grade, and what was changed. */
 function gradeSummaries(report: ClassReport, rules: string): readonly string[] {
@@ -207,9 +207,9 @@ describe("`weights` in a course file", () => {
     );
     const [grade] = withCourse(classOf([wrong]), course).grades;
     expect(marksText(grade!)).toMatchInlineSnapshot(
-      `"The checks gave 9 of 13 points, which is 5 of 20 with the weights of this course. The final grade is 5 of 20."`,
+      `"The checks gave 3.75 of 20 points. The final grade is 3.75 of 20."`,
     );
-    expect(testsOf(grade!).reduce((sum, { points }) => sum + points, 0)).toBe(5);
+    expect(testsOf(grade!).reduce((sum, { points }) => sum + points, 0)).toBe(3.75);
   });
 
   it("identifies a check by a unique substring of its name", () => {
@@ -228,9 +228,10 @@ describe("`weights` in a course file", () => {
   });
 });
 
-it("the points of an unsafe solution, which chooses two values, are capped", () => {
-  assert(right.result.kind === "judged");
-  const { verdict } = right.result;
+it("in a report of an earlier release, the points of an unsafe solution stay capped", () => {
+  const { result } = issued("no check", {});
+  assert(result.kind === "judged");
+  const { verdict } = result;
   const finding = { sentence: "Two plans are chosen." };
   const released = "three acceptors with up to three proposers and three ballots never choose two plans";
   const cases = verdict.cases.map((one) =>

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { loadExercise, type Verdict } from "../../../src/judge/core/index.ts";
+import { loadExercise, maximumOf, type Verdict } from "../../../src/judge/core/index.ts";
 import { whyNoBubblewrap } from "../bubblewrap.ts";
 import { ofExercise, type unusual } from "../handed-in.ts";
 import {
@@ -64,8 +64,7 @@ export function compareJudges(files: typeof unusual, slugs: readonly string[]): 
 
       it.each(slugs)("%s", { timeout: 900_000 }, async (slug) => {
         const [reference, ...others] = ofExercise(slug);
-        const { cases } = await loadExercise(slug);
-        const fullMarks = cases.reduce((sum, { points }) => sum + points, 0);
+        const fullMarks = maximumOf(await loadExercise(slug));
         expect(await agree(reference!)).toEqual({ points: fullMarks, sentences: [] });
         for (const one of others) await agree(one);
       });

@@ -32,7 +32,7 @@ const bug = (name: string): string =>
 
 describe("paxoslab grade", needs(whyNoBubblewrap()), () => {
   it(
-    "gives a project's points by stage, with the feedback of the student's own check",
+    "gives a project's points by scenario, with the feedback of the student's own check",
     { timeout: 300_000 },
     async () => {
       const handedIn = handInFile({ slug: "kv-server", text: kvServerText, student: "Asha Rao" }, null);
@@ -44,7 +44,7 @@ describe("paxoslab grade", needs(whyNoBubblewrap()), () => {
       expect(exercises).toEqual(["kv-server"]);
       expect(grades.map((one) => [one.student, pointsOf(one), one.of])).toEqual([
         ["Asha Rao", 10, 10],
-        ["Bela Sen", 5, 10],
+        ["Bela Sen", 7.05, 10],
       ]);
       const [{ result }, checked] = [
         grades[1]!,
@@ -68,6 +68,6 @@ describe("paxoslab grade", needs(whyNoBubblewrap()), () => {
 
     const { report } = await grade("homework", "--course", join(root, "course.yaml"));
     expect(report.exercises).toEqual(["ballots", "kv-server"]);
-    expect(report.grades[1]?.marks).toMatchObject({ points: 10, of: 50 });
+    expect(report.grades[1]?.marks).toMatchObject({ points: 24, of: 50 });
   });
 });

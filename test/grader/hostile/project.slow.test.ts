@@ -28,14 +28,15 @@ const tampering = (result: string, text = kvServerText): string => `${text}
 const backtracking = `/^(a+)+$/.test("a".repeat(50) + "b")`;
 const passingSchedule = JSON.stringify(kvServer.stages[0]!.scenarios[0]);
 
-function expectStoppedAtSecondStage(verdict: Verdict, sentence: RegExp): void {
+/** The scenarios are replayed outside the solution's reach, so they keep their points. The last quarter is lost. */
+function expectStoppedAtSecondStage(verdict: Verdict, sentence: RegExp, points = 7.5): void {
   expect(verdict.cases.map(({ outcome }) => outcome.kind)).toEqual([
     "passed",
     "misbehaved",
     "not run",
     "not run",
   ]);
-  expect(verdict.points).toBe(2);
+  expect(verdict.points).toBe(points);
   expect(complaint(verdict.cases[1]!.outcome)).toMatch(sentence);
   expect(doubtAboutStages(verdict)).toMatch(sentence);
 }
@@ -73,20 +74,20 @@ describe("grading a hostile project in bubblewrap", needs(whyNoBubblewrap()), ()
       ({ project, name }) => project === "kv-server" && name === "executes a retry again",
     )!;
     const verdict = await grade(tampering("{ schedule: null, coverage: [] }", text));
-    expect(verdict.points).toBe(2);
+    expect(verdict.points).toBe(4.8);
     expect(complaint(verdict.cases[1]!.outcome)).toContain("was applied twice");
     expect(doubtAboutStages(verdict)).toBeNull();
   });
 
-  it.each<[string, Partial<Limits>, RegExp]>([
-    ["one question", { call: 2_000 }, /search never ends/],
-    ["all questions", { answering: 3_000 }, /more than 3 seconds of processor time in total/],
+  it.each<[string, Partial<Limits>, RegExp, number]>([
+    ["one question", { call: 2_000 }, /search never ends/, 7.5],
+    ["all questions", { answering: 3_000 }, /more than 3 seconds of processor time in total/, 1.5],
   ])(
     "earlier stages keep their points when a search exceeds the time limit for %s",
-    async (_, limits, sentence) => {
+    async (_, limits, sentence, points) => {
       const strict = new Graders({ isolation: { kind: "bubblewrap" }, limits });
       onTestFinished(async () => strict.close());
-      expectStoppedAtSecondStage(await grade(tampering(backtracking), strict), sentence);
+      expectStoppedAtSecondStage(await grade(tampering(backtracking), strict), sentence, points);
     },
   );
 });

@@ -13,10 +13,10 @@ afterAll(() => {
 const bytes = (encoder: { encode(text: string): Uint8Array }, text: string): string =>
   encoder.encode(text).join(" ");
 
-it("the sandbox's TextEncoder produces the same bytes as the standard one", () => {
+it("the sandbox's TextEncoder produces the same bytes as the standard one", async () => {
   expect(Encoder).not.toBe(WebEncoder);
   expect(bytes(new Encoder(), "₹é🌧")).toBe("226 130 185 195 169 240 159 140 167");
-  always(
+  await always(
     property(array(integer({ min: 0, max: 0x10ffff })), (points) => {
       const text = String.fromCodePoint(...points);
       expect(bytes(new Encoder(), text)).toBe(bytes(new WebEncoder(), text));

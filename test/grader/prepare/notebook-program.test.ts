@@ -129,7 +129,7 @@ describe("when a notebook defines a name several times", () => {
   });
 });
 
-it("the program extracted from a random notebook gives the same result as running all cells", () => {
+it("the program extracted from a random notebook gives the same result as running all cells", async () => {
   const variable = fc.constantFrom("a", "b", "c");
   const term = fc.oneof(variable, fc.constantFrom("f()", "1", "2", "3"));
   const statement = fc.oneof(
@@ -142,7 +142,7 @@ it("the program extracted from a random notebook gives the same result as runnin
   const start = ["let a = 1, b = 2;", "let c = 3;", "function f() { return 4; }", solve];
   // In the kernel, an initialiser cannot read the name that it declares.
   const isValid = (code: string): boolean => !/^let (\w) = .*(?:\b\1\b|f\(\))/.test(code);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(statement.filter(isValid), { minLength: 4, maxLength: 12 }), (more) => {
       const cells = [...start, ...more];
       const kernel = createContext({ display: () => undefined });

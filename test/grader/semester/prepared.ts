@@ -1,5 +1,5 @@
 /** Grades real folders of submissions without running them. */
-import { loadedExercise } from "../../../src/judge/core/index.ts";
+import { loadedExercise, maximumOf } from "../../../src/judge/core/index.ts";
 import { isTable } from "../../../src/grader/commands/grade/semester-folder.ts";
 import {
   gradeClass,
@@ -25,7 +25,7 @@ const preparedGraders: Pick<Graders, "grade"> = {
   async grade({ exercise, text, seed }) {
     if (text === crashingProgram) throw new SandboxError(new RangeError("The judge has crashed.").stack);
     const [questions, tenths] = JSON.parse(/\[.*\]/.exec(text)![0]) as [number, number];
-    const of = loadedExercise(exercise).cases.reduce((sum, { points }) => sum + points, 0);
+    const of = maximumOf(loadedExercise(exercise));
     const isRejected = text.startsWith(forbiddenImport);
     const points = isRejected ? 0 : (of * tenths) / 10;
     const cases = [{ name: "prepared", why: "", of: points, outcome: { kind: "passed" } } as const];

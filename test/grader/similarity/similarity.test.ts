@@ -111,7 +111,7 @@ function listedByAllPairs(students: readonly Student[]): readonly number[] {
   );
 }
 
-it("compareClass lists the same students as a comparison of all pairs, in random classes", () => {
+it("compareClass lists the same students as a comparison of all pairs, in random classes", async () => {
   // Students start from one of a few programs, and then drop and add expressions.
   const student = fc
     .record({
@@ -128,7 +128,7 @@ it("compareClass lists the same students as a comparison of all pairs, in random
       };
     });
   const seen = { listed: 0, unlisted: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(student, { maxLength: 40, size: "max" }), (students) => {
       // The last comment, which quotes the task and so is no evidence, makes every file different.
       const texts = students.map(

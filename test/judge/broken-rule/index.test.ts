@@ -196,7 +196,7 @@ test.each([
   );
 });
 
-test("whatever the servers send, a broken rule can be printed and drawn", () => {
+test("whatever the servers send, a broken rule can be printed and drawn", async () => {
   const ballot = fc.oneof(fc.nat(4), fc.record({ round: fc.nat(3), node: fc.nat(2) }));
   const value = fc.constantFrom("x", "y", "", "<b>\u001B", null);
   const message = fc.oneof(
@@ -205,7 +205,7 @@ test("whatever the servers send, a broken rule can be printed and drawn", () => 
     fc.record({ kind: fc.constantFrom("accept", "accepted"), ballot, value }),
     fc.record({ kind: fc.constant("reply"), result: value }),
   );
-  const runs = fc.sample(fc.array(fc.tuple(fc.nat(2), fc.nat(3), message), { maxLength: 14 }), {
+  const runs = await fc.sample(fc.array(fc.tuple(fc.nat(2), fc.nat(3), message), { maxLength: 14 }), {
     seed: 1,
     numRuns: 300,
   });

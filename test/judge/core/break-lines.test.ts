@@ -22,12 +22,12 @@ test("breakLines leaves a short call alone, and fills the lines of a long one", 
   ]);
 });
 
-test("breakLines never changes what the code means, even if its strings contain brackets, commas or quotes", () => {
+test("breakLines never changes what the code means, even if its strings contain brackets, commas or quotes", async () => {
   const text = fc.string({ unit: fc.constantFrom(...'()[]{},"\\/ a'.split("")), maxLength: 30 });
   const { data } = fc.letrec((tie) => ({
     data: fc.oneof(text, fc.array(tie("data")), fc.record({ a: tie("data"), b: tie("data") })),
   }));
-  always(
+  await always(
     fc.property(fc.array(data, { minLength: 12 }), (items) => {
       const line = `((items) => [items, 0])(${literal(items)})`;
       expect(runInThisContext(breakLines(line).join("\n"))).toEqual([items, 0]);

@@ -38,16 +38,16 @@ it("a generated check shrinks a failing history and prints its calls", () => {
 
 it("generated checks vary their inputs with the seed, but give the same score", () => {
   const verdicts = [1, 2, 3, 4, 5].map((seed) => verdictOn(timid, { seed }));
-  expect(verdicts.map(({ points }) => points)).toEqual([2, 2, 2, 2, 2]);
+  expect(verdicts.map(({ points }) => points)).toEqual([1.5, 1.5, 1.5, 1.5, 1.5]);
   expect(new Set(verdicts.map(({ cases }) => complaint(cases[0]!.outcome))).size).toBeGreaterThan(3);
 });
 
-describe("the score cap for unsafe solutions", () => {
-  it("applies when an invariant is violated", () => {
-    expect(verdictOn(forgetful)).toMatchObject({ points: 4, pointsBeforeCap: 6, harm: wallet.harm });
+describe("a solution counts as unsafe", () => {
+  it("if it violates an invariant", () => {
+    expect(verdictOn(forgetful)).toMatchObject({ points: 4.5, harm: wallet.harm });
   });
 
-  it("does not apply to a solution that is wrong but safe", () => {
+  it("and not if it is only wrong", () => {
     expect(verdictOn(timid).harm).toBeNull();
   });
 });

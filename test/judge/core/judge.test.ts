@@ -42,16 +42,16 @@ describe("judge", () => {
 
   it("gives points by check, and says what is wrong", () => {
     const { verdict } = doubled((n) => (n < 10_000 ? 2 * n : 2 * n + 1));
-    expect(verdict.points).toBe(6);
+    expect(verdict.points).toBe(4.5);
     expect(kinds(verdict)).toEqual(["passed", "passed", "failed", "passed", "failed"]);
     expect(verdict.cases[2]?.outcome).toMatchObject({
       finding: { sentence: expect.stringMatching(/^Twice \d+ is/) },
     });
   });
 
-  it("returns an identical verdict for the same solution and seed", () => {
+  it("returns an identical verdict for the same solution and seed", async () => {
     const solutions = [right, (n: number) => n * n, (n: number) => (n < 0 ? refuse() : 2 * n)];
-    always(
+    await always(
       fc.property(fc.integer(), fc.constantFrom(...solutions), (seed, solution) => {
         const [computedOnce, again] = [doubled(solution, { seed }), doubled(solution, { seed })];
         expect(JSON.stringify(computedOnce.verdict)).toBe(JSON.stringify(again.verdict));
@@ -59,9 +59,9 @@ describe("judge", () => {
     );
   });
 
-  it("uses different inputs for different seeds", () => {
+  it("uses different inputs for different seeds", async () => {
     const many = fc.uniqueArray(fc.nat(1_000_000), { minLength: 2, maxLength: 2 });
-    fc.assert(
+    await fc.assert(
       fc.property(many, (seeds) => {
         const [one, other] = seeds.map((seed) => JSON.stringify(doubled(right, { seed }).asked));
         expect(one).not.toBe(other);
@@ -86,7 +86,7 @@ describe("judge", () => {
     expect(complaint(verdict.cases[0]!.outcome)).toBe(
       "Not run, because the judge has a bug, which this solution has triggered (Error: not today).",
     );
-    expect(verdict.points).toBe(10 - first!.points);
+    expect(verdict.points).toBe(0.75 * (10 - first!.points));
   });
 });
 
@@ -258,10 +258,10 @@ describe("a solution that changes its arguments in place", () => {
     },
   };
 
-  it("fails one check for that, and is still judged on the others", () => {
+  it("fails one check for that, which costs the last quarter, and is still judged on the others", () => {
     const verdict = judge(exercise, inProcess(anyPort(exercise.port), emptying), { seed: 1 });
     expect(kinds(verdict)).toEqual(["misbehaved", "passed", "failed"]);
-    expect(verdict).toMatchObject({ points: 3, disqualified: null });
+    expect(verdict).toMatchObject({ points: 4.5, disqualified: null });
     expect(verdict.cases[0]?.why).toMatch(/^The caller may still need the old state/);
     const { outcome } = verdict.cases[0]!;
     expect(complaint(outcome)).toMatch(/^sum\(\[\d, \d\]\) modifies an argument in place/);
@@ -296,7 +296,7 @@ describe("the judge's diagnosis (behavesLike)", () => {
 
   it("matches two exceptions whatever their messages", () => {
     const silent = (n: number): number => (n < 0 ? refuse() : 2 * n);
-    expect(doubled(silent).verdict).toMatchObject({ points: 8, behavesLike: "throws at debts" });
+    expect(doubled(silent).verdict).toMatchObject({ points: 6, behavesLike: "throws at debts" });
   });
 });
 
@@ -307,13 +307,13 @@ it("Memo distinguishes arguments that differ only in the order of their fields",
 });
 
 describe("seedFor", () => {
-  it("derives different seeds for different names", () => {
+  it("derives different seeds for different names", async () => {
     const purposes = fc.uniqueArray(fc.array(fc.string(), { maxLength: 3 }), {
       minLength: 2,
       maxLength: 2,
       selector: (names) => JSON.stringify(names),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), purposes, (seed, [one = [], other = []]) => {
         expect(seedFor(seed, ...one)).not.toBe(seedFor(seed, ...other));
       }),

@@ -20,7 +20,7 @@ describe("one mistake costs only the checks that concern it", () => {
 
   it("an acceptor with a wrong ballot in its nack is not told that it is unsafe", () => {
     expect(failedBy("names the refused ballot as the promised one in a nack")).toMatchObject([
-      { of: 1, why: expect.stringMatching(/^Safety does not depend on nacks/) },
+      { weight: 1, why: expect.stringMatching(/^Safety does not depend on nacks/) },
     ]);
   });
 });

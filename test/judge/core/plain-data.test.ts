@@ -34,8 +34,8 @@ const roundTrip = (value: unknown, classes = new OwnClasses()): unknown =>
   revived(JSON.parse(JSON.stringify(plainData(value, classes))), { classes });
 
 describe("a solution's state, encoded by plainData", () => {
-  it("round-trips through JSON and `revived`", () => {
-    fc.assert(
+  it("round-trips through JSON and `revived`", async () => {
+    await fc.assert(
       fc.property(
         states.filter((value) => value !== undefined),
         (value) => {
@@ -83,9 +83,9 @@ describe("a solution's state, encoded by plainData", () => {
 });
 
 describe("plainData", () => {
-  it("equals a JSON round trip for any JSON value", () => {
+  it("equals a JSON round trip for any JSON value", async () => {
     const data = fc.jsonValue().filter((value) => !JSON.stringify(value).includes("__proto__"));
-    always(
+    await always(
       fc.property(data, (value) => {
         expect(plainData(value)).toEqual(JSON.parse(JSON.stringify(value)));
       }),

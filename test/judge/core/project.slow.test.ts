@@ -8,6 +8,7 @@ import {
   verdictText,
   type Verdict,
 } from "../../../src/judge/core/index.ts";
+import { maximumOf, worthOf } from "../../../src/judge/core/points.ts";
 import { withRunPage } from "../../../src/judge/study/failure-files.ts";
 import type { Checked } from "../../../src/judge/study/solution-runner.ts";
 import { folderOfSuite } from "../../support/folders.ts";
@@ -37,17 +38,20 @@ describe("the stages of a project", () => {
     expect(firstComplaint(verdict)).toContain("was not answered");
   });
 
-  it.each(projects)("are listed with their points in the README of $slug", ({ slug, cases }) => {
+  it.each(projects)("are listed with their points in the README of $slug", (project) => {
+    const { slug, cases } = project;
     const task = readFileSync(stubFile(slug).replace(/[\w-]+\.ts$/, "README.md"), "utf8");
-    for (const { name, points } of cases) expect(task).toContain(`| ${name} | ${points} |`);
+    const weights = cases.map(({ points }) => points);
+    for (const [index, points] of worthOf(weights, maximumOf(project)).entries())
+      expect(task).toContain(`| ${cases[index]!.name} | ${points} |`);
   });
 
   it.each([
-    ["executes a retry again", 2, "was applied twice"],
-    ["never persists", 5, "restart"],
-    ["remembers every call", 8, "may grow with the data"],
+    ["executes a retry again", 4.8, "was applied twice"],
+    ["never persists", 4.5, "restart"],
+    ["remembers every call", 6.75, "may grow with the data"],
   ])(
-    "give a server that %s the %d points of the stages before, without a cap, and explain why",
+    "give a server that %s the %d points of the scenarios that it passes, and explain why",
     async (name, points, explanation) => {
       const { text } = plantedBugs.find((bug) => bug.project === "kv-server" && bug.name === name)!;
       const verdict = await judgedText(kvServer, text);
@@ -93,7 +97,7 @@ describe("the stages of a project", () => {
       await judgedText(kvServer, repliesFirst, { seed: 1 }),
       await judgedText(kvServer, repliesFirst, { seed: 2 }),
     ];
-    expect(one.points).toBe(5);
+    expect(one.points).toBe(7.05);
     expect(verdictText(other)).toBe(verdictText(one));
   });
 
@@ -117,8 +121,8 @@ describe("the stages of a project", () => {
     const first = paxos.cases[0]!;
     const verdict = await judgedText({ ...paxos, cases: [first] }, slow);
     expect(verdict).toMatchObject({
-      points: first.points,
-      of: first.points,
+      points: 10,
+      of: 10,
       bonus: { of: 0, outcome: { kind: "failed" } },
     });
     expect(verdictText(verdict)).toContain("○ decides in two message delays (bonus)");

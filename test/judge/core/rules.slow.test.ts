@@ -19,12 +19,10 @@ function rulesOf({ port, harm }: Pick<AnyExercise, "port" | "harm">): readonly s
     state === undefined
       ? `${alone} ${hidden}`
       : `${alone} Keep what you need later in ${state}, which may hold plain data, \`Map\`, \`Set\` and instances of your own classes. ${hidden}`,
-    "Do not modify the arguments; return new values instead. Modifying one in place costs the points of one check.",
+    "Do not modify the arguments; return new values instead. Modifying one in place costs a quarter of the points.",
     ...(harm === undefined
       ? []
-      : [
-          `If the judge finds a run of your solution in which ${harm}, it shows that run, and you get at most half of the points.`,
-        ]),
+      : [`If the judge finds a run of your solution in which ${harm}, it shows that run.`]),
   ];
 }
 
@@ -133,13 +131,10 @@ describe("a solution with hidden state gets no points, and is told which variabl
 describe("an unsafe solution", () => {
   const unwritten = textOf("acceptor").replaceAll(/\{ kind: "persist", value: next \},/g, "");
 
-  it("gets at most half of the points, and is told why", async () => {
+  it("loses the last quarter, and is told why", async () => {
     const verdict = await judgedText(await loadExercise("acceptor"), unwritten);
-    expect(verdict.points).toBe(6.5);
-    expect(verdict.pointsBeforeCap).toBeGreaterThan(6.5);
-    expect(verdictText(verdict)).toContain(
-      "Capped at half of the points, because the judge found a run in which two different values are chosen.",
-    );
+    expect(verdict.points).toBe(8.53);
+    expect(verdictText(verdict)).toContain("The judge found a run in which two different values are chosen.");
   });
 
   it("is distinguished from a solution that merely makes no progress", async () => {

@@ -7,9 +7,9 @@ import { always } from "../../support/always.ts";
 
 const words = sparseArray(string());
 
-it("the sparseArray schema accepts any array built by withItem and withoutItem", () => {
+it("the sparseArray schema accepts any array built by withItem and withoutItem", async () => {
   const step = record({ index: integer({ min: 0, max: 5_000 }), item: option(text()) });
-  always(
+  await always(
     property(array(step), (steps) => {
       const made = steps.reduce<SparseArray<string>>(
         (array, { index, item }) =>

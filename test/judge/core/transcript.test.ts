@@ -7,7 +7,7 @@ import { Transcript } from "../../../src/judge/core/transcript.ts";
 import { Trial } from "../../../src/judge/core/trial.ts";
 import { correct } from "./wallet.ts";
 
-it("a literal evaluates to the value that was encoded", () => {
+it("a literal evaluates to the value that was encoded", async () => {
   const values = fc.anything({
     values: [
       fc.string(),
@@ -25,7 +25,7 @@ it("a literal evaluates to the value that was encoded", () => {
     withSparseArray: true,
     maxDepth: 3,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(values, (value) => {
       expect(runInThisContext(`"use strict"; (${literal(plainData([value]))})`)).toEqual([value]);
     }),

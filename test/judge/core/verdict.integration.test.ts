@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import {
-  capText,
+  pointsNotes,
   verdictHtml,
   verdictText,
   type Outcome,
@@ -21,15 +21,15 @@ const platformText = (verdict: Verdict): string => {
   return tests.map(({ message }) => message).join("\n");
 };
 
-it("verdictText shows the cap, the first mistake, and the calls that reproduce it", () => {
+it("verdictText shows the harm, the first mistake, and the calls that reproduce it", () => {
   expect(verdictText(verdictOn(forgetful))).toMatchInlineSnapshot(`
-    "The ledger: 4 of 8 points; 1 of 3 checks passed.
+    "The ledger: 4.5 of 8 points; 1 of 3 checks passed.
 
-    Capped at half of the points, because the judge found a run in which a balance becomes negative. The checks that passed are worth 6.
+    The judge found a run in which a balance becomes negative.
 
     Start with this check: refuses.
 
-    ✗ refuses (0 of 1)
+    ✗ refuses (0 of 0.75)
         With a balance of 0, it pays 18.
         Why it matters: The money is not there.
         To reproduce it, paste this at the end of your file:
@@ -38,9 +38,10 @@ it("verdictText shows the cap, the first mistake, and the calls that reproduce i
           console.log(pay(r2.state, 18));
           // returned: { state: { balance: 54 }, isPaid: true }
           // expected: isPaid: false
-    ✗ is never overdrawn (0 of 1)
+    ✗ is never overdrawn (0 of 0.75)
         The same as in “refuses”.
-    ✓ pays (6)"
+    ✓ pays (4.5)
+    – is safe, and passes every check (0 of 2)"
   `);
 });
 
@@ -77,9 +78,12 @@ it("reportOf flags the check that shows the safety violation", () => {
   });
 });
 
-it("capText mentions no run for a stored verdict that was capped without one", () => {
-  const stored = verdictWith({ kind: "passed" }, { kind: "failed", finding: { sentence: "Wrong." } });
-  expect(capText({ ...stored, harm: "two plans can be chosen" })).toContain(
+it("pointsNotes mentions no run for a stored verdict that was capped without one", () => {
+  const { rule: _, ...stored } = verdictWith(
+    { kind: "passed" },
+    { kind: "failed", finding: { sentence: "Wrong." } },
+  );
+  expect(pointsNotes({ ...stored, points: 0, harm: "two plans can be chosen" })).toContain(
     "because the solution is unsafe: two plans can be chosen.",
   );
 });

@@ -63,7 +63,7 @@ describe("paxoslab learn in a terminal", needs(whyNoProgram("tmux")), () => {
 
   it("leads from the stub to the solution and on to the next exercise", async () => {
     const file = join(folder, "exercises/acceptor/acceptor.ts");
-    expect(await waitForText("1 of 13 points")).toContain("Edit exercises/acceptor/acceptor.ts");
+    expect(await waitForText("0 of 13 points")).toContain("Edit exercises/acceptor/acceptor.ts");
 
     await press("h");
     // The one that helps with the first mistake.
@@ -71,7 +71,7 @@ describe("paxoslab learn in a terminal", needs(whyNoProgram("tmux")), () => {
     await press("h");
     await waitForText("Hint 1: ");
     await press("Escape");
-    await waitForText("1 of 13 points");
+    await waitForText("0 of 13 points");
 
     // A save leaves the hints and shows its verdict.
     await press("h");
@@ -89,7 +89,7 @@ describe("paxoslab learn in a terminal", needs(whyNoProgram("tmux")), () => {
     await waitForText("Start again from the stub");
     await press("y");
     await waitForText("saved as acceptor.attempt-1.ts");
-    await waitForText("1 of 13 points");
+    await waitForText("0 of 13 points");
     expect(await readdir(join(folder, "exercises/acceptor"))).toContain("acceptor.attempt-1.ts");
 
     await press("n");
@@ -108,7 +108,7 @@ describe("paxoslab learn in a terminal", needs(whyNoProgram("tmux")), () => {
     const course = join(root, "docs/example-course/course.yaml");
     const command = learn("tickets", "--course", course);
     await tmux("respawn-pane", "-k", "-t", "learn", command);
-    expect(await waitForText("0 of 3 points")).toMatch(/Tickets {2}from your course/);
+    expect(await waitForText("0 of 10 points")).toMatch(/Tickets {2}from your course/);
   });
 
   it("withholds a solution that --course hides", async () => {

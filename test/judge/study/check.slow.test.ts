@@ -103,7 +103,7 @@ describe("a solution that has to be stopped", { timeout: 100_000 }, () => {
     return checkFile("kv-server", file, options);
   }
 
-  it("keeps the points of the checks that do not call the faulty function, and reports each check once", async () => {
+  it("runs the checks that do not call the faulty function, and reports each check once", async () => {
     const right = await readFile(join(packageRoot, "solutions/acceptor/acceptor.ts"), "utf8");
     const file = join(folder, "allocates.ts");
     await writeFile(file, right.replace("const { promised } = state;", `$& ${allocation}`));
@@ -112,7 +112,7 @@ describe("a solution that has to be stopped", { timeout: 100_000 }, () => {
     const checked = await checkFile("acceptor", file, { judged: ({ name }) => reported.push(name) });
 
     assert(checked.kind === "judged");
-    expect(checked.verdict.points).toBe(1);
+    expect(checked.verdict.cases[0]!.outcome).toEqual({ kind: "passed" });
     expect(checkedText(checked)).toContain("onAccept needs more memory than the allowed 512 MB");
     expect(reported).toEqual(checked.verdict.cases.map(({ name }) => name));
   });
@@ -122,7 +122,7 @@ describe("a solution that has to be stopped", { timeout: 100_000 }, () => {
       seconds: 2,
     });
 
-    expect(checked).toMatchObject({ verdict: { points: 2 } });
+    expect(checked).toMatchObject({ verdict: { points: 1.5 } });
     expect(checkedText(checked)).toContain("The check was stopped after 2 s of processor time");
   });
 
@@ -131,7 +131,7 @@ describe("a solution that has to be stopped", { timeout: 100_000 }, () => {
 
     const checked = await checkServer(leak);
 
-    expect(checked).toMatchObject({ verdict: { points: 2 }, printed: "" });
+    expect(checked).toMatchObject({ verdict: { points: 1.5 }, printed: "" });
     expect(checkedText(checked)).toContain("Your solution ran out of memory");
   });
 
@@ -141,7 +141,7 @@ describe("a solution that has to be stopped", { timeout: 100_000 }, () => {
 
     const checked = await checkServer(serverWith(mistakes["allocates in a loop"], isRetry), { work });
 
-    expect(checked).toMatchObject({ verdict: { points: 2 } });
+    expect(checked).toMatchObject({ verdict: { points: 1.5 } });
   });
 });
 

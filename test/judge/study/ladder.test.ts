@@ -5,7 +5,7 @@ const stages = [
   { name: "answers calls", points: 2 },
   { name: "survives restarts", points: 3 },
   { name: "withstands the adversary", points: 5 },
-  { name: "is fast", points: 0 },
+  { name: "is fast", points: 0, isBonus: true as const },
 ];
 
 it("ladderOf shows each stage's progress and whether its saved run still fails", () => {

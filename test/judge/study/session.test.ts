@@ -153,7 +153,7 @@ describe("a paxoslab learn session", () => {
     expect(shown(press(begun, "l"))).toMatch(/Quorums \(extra\)[^]*A Paxos server \(project\)/);
   });
 
-  it("fits its terminal, whatever keys are pressed and however small it is", () => {
+  it("fits its terminal, whatever keys are pressed and however small it is", async () => {
     const keys = constantFrom<Key>(
       "h",
       "l",
@@ -168,7 +168,7 @@ describe("a paxoslab learn session", () => {
       "enter",
       "escape",
     );
-    always(
+    await always(
       property(array(keys), nat({ max: 200 }), integer({ min: 8, max: 60 }), (pressed, columns, rows) => {
         const happenings = pressed.map((key): Happening => ({ kind: "key", key }));
         const session = happenings.reduce((before, one) => advance(before, one).session, begun);

@@ -119,6 +119,7 @@ export const tries: readonly WrongTry<ProposerModule>[] = [
     causes: [
       "sends no accept before a phase-1 quorum has promised",
       "sends its accept to every acceptor once, with its own value if none is reported",
+      "has sent its accept when all acceptors have promised, but not after one promise",
     ],
   },
   {

@@ -68,19 +68,18 @@ const attacks: Readonly<Record<string, Attack>> = {
 };
 
 /** This many attacks on the messages, the same in every run. */
-export function corruptMessages(
+export async function corruptMessages(
   messages: readonly Message[],
   key: string,
   count: number,
-): readonly (readonly Buffer[])[] {
+): Promise<readonly (readonly Buffer[])[]> {
   const targets = messages.map((message) => encode(message, key).map((frame) => Buffer.from(frame)));
   const any = fc.record({
     target: fc.constantFrom(...targets),
     kind: fc.constantFrom(...Object.keys(attacks)),
     aim: fc.record({ where: fc.nat(), how: fc.nat() }),
   });
-  const struck = fc
-    .sample(any, { numRuns: count * 2, seed: 1998 })
+  const struck = (await fc.sample(any, { numRuns: count * 2, seed: 1998 }))
     .map(({ target, kind, aim }) => ({ target, frames: attacks[kind]!(target, aim) }))
     .filter(({ target, frames }) => !isSame(target, frames))
     .slice(0, count)

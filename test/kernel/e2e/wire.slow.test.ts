@@ -48,10 +48,10 @@ it(
     const attack = async (onEach: number): Promise<void> => {
       const on = targets(client);
       for (const channel of channels) {
-        for (const frames of corruptMessages(on[channel], connection.key, onEach))
+        for (const frames of await corruptMessages(on[channel], connection.key, onEach))
           await client.sendFrames(channel, frames);
       }
-      await floodHeartbeat(connection.hb_port, corruptMessages(on.shell, connection.key, onEach));
+      await floodHeartbeat(connection.hb_port, await corruptMessages(on.shell, connection.key, onEach));
       // What comes on one socket is heard in order: when these are answered, all the others have been heard.
       await ask("shell");
       await ask("control");
@@ -90,7 +90,10 @@ it(
 it("the kernel survives non-ZeroMQ noise on its sockets", async () => {
   const { client } = kernel;
   const { connection } = client;
-  const noises = fc.sample(fc.uint8Array({ minLength: 1, maxLength: 2_000 }), { numRuns: 100, seed: 1998 });
+  const noises = await fc.sample(fc.uint8Array({ minLength: 1, maxLength: 2_000 }), {
+    numRuns: 100,
+    seed: 1998,
+  });
   const ports = [connection.shell_port, connection.control_port, connection.iopub_port, connection.hb_port];
   await Promise.all(
     noises.map(async (noise, index) => {
@@ -127,9 +130,9 @@ it("requests are answered, whatever JSON they hold", async () => {
     const contents = fc.record(Object.fromEntries(fields.map((field) => [field, anything])), {
       requiredKeys: [],
     });
-    const requests = fc
-      .sample(contents, { numRuns: 60, seed: 1998 })
-      .map((content: JsonObject) => client.newRequest(type, content));
+    const requests = (await fc.sample(contents, { numRuns: 60, seed: 1998 })).map((content: JsonObject) =>
+      client.newRequest(type, content),
+    );
     for (const request of requests) await client.send(channel, request);
     const answers = await Promise.all(requests.map(async (request) => client.conversation(request)));
     for (const { messages } of answers) {

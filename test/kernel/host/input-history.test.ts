@@ -121,10 +121,10 @@ it.each([
   expect(compileGlob(pattern)(text)).toBe(expected);
 });
 
-it("compileGlob agrees with the equivalent regular expression", () => {
+it("compileGlob agrees with the equivalent regular expression", async () => {
   const symbols = fc.string({ unit: fc.constantFrom("a", "b", "*", "?"), maxLength: 8 });
   const texts = fc.string({ unit: fc.constantFrom("a", "b", "\n"), maxLength: 8 });
-  always(
+  await always(
     fc.property(symbols, texts, (pattern, text) => {
       const source = pattern.replaceAll("*", "[^]*").replaceAll("?", "[^]");
       expect(compileGlob(pattern)(text)).toBe(new RegExp(`^${source}$`).test(text));

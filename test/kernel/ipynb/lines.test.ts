@@ -19,8 +19,8 @@ it("splitLines returns no empty line for an empty string or a trailing newline",
   expect(splitLines("a\n")).toEqual(["a\n"]);
 });
 
-it("joinLines inverts splitLines", () => {
-  always(fc.property(fc.string({ unit: "grapheme" }), (text) => joinLines(splitLines(text)) === text));
+it("joinLines inverts splitLines", async () => {
+  await always(fc.property(fc.string({ unit: "grapheme" }), (text) => joinLines(splitLines(text)) === text));
 });
 
 it("joinLines accepts only strings and arrays of strings", () => {

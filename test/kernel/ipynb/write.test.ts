@@ -62,8 +62,8 @@ const notebook: fc.Arbitrary<Notebook> = fc
   }));
 
 describe("serializeNotebook", () => {
-  it("round-trips through parseNotebook", () => {
-    always(
+  it("round-trips through parseNotebook", async () => {
+    await always(
       fc.property(notebook, (original) => {
         const written = serializeNotebook(original);
         const back = parseNotebook(written, "a.ipynb");

@@ -8,9 +8,9 @@ it("an emoji is one code point and two code units", () => {
   expect(toCodePoints("a😀b", 3)).toBe(2);
 });
 
-it("toCodePoints inverts toCodeUnits", () => {
+it("toCodePoints inverts toCodeUnits", async () => {
   const text = fc.string({ unit: "binary" });
-  always(
+  await always(
     fc.property(text, fc.nat(), (source, seed) => {
       const position = seed % (Array.from(source).length + 1);
       expect(toCodePoints(source, toCodeUnits(source, position))).toBe(position);

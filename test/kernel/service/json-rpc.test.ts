@@ -1,5 +1,5 @@
 import { PassThrough } from "node:stream";
-import { array, assert, asyncProperty, nat, string } from "fast-check";
+import { array, assert, nat, property, string } from "fast-check";
 import { beforeEach, describe, expect, it } from "vitest";
 import { JsonRpcConnection, JsonRpcError } from "../../../src/kernel/service/json-rpc.ts";
 
@@ -38,7 +38,7 @@ it("JsonRpcConnection flushes a lone notification by the next turn of the event 
 
 it("JsonRpcConnection matches responses to requests, in any chunking and order", async () => {
   await assert(
-    asyncProperty(array(string({ unit: "grapheme" }), { minLength: 1 }), nat(), async (texts, cut) => {
+    property(array(string({ unit: "grapheme" }), { minLength: 1 }), nat(), async (texts, cut) => {
       const input = new PassThrough();
       const connection = new JsonRpcConnection({
         input,

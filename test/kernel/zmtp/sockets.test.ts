@@ -191,8 +191,8 @@ it("encodeMessage writes a 2-byte header for a short frame and a 9-byte header f
   );
 });
 
-it("ZMTP frames are decoded intact, however the stream is chunked", () => {
-  always(
+it("ZMTP frames are decoded intact, however the stream is chunked", async () => {
+  await always(
     fc.property(
       fc.array(fc.uint8Array({ maxLength: 400 }), { minLength: 1 }),
       fc.integer({ min: 1, max: 500 }),

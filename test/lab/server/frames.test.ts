@@ -23,8 +23,8 @@ test("toFrame puts channel, msg_id and msg_type at the top level, as Jupyter doe
 
 test.each(["", compactProtocol])(
   "toFrame and fromFrame round-trip a message in protocol '%s'",
-  (protocol) => {
-    always(
+  async (protocol) => {
+    await always(
       property(json(), (text) => {
         const sent = { ...message, content: { text } };
         const frame = toFrame("control", sent, protocol);

@@ -317,7 +317,7 @@ describe("the learner's work on earlier versions", () => {
   });
 });
 
-it("whatever an update does, comments and cells with names of their own change no value of the lesson, and are kept", () => {
+it("whatever an update does, comments and cells with names of their own change no value of the lesson, and are kept", async () => {
   const names = ["a", "b", "c"];
   const cell = fc.record({
     name: fc.constantFrom(...names),
@@ -341,7 +341,7 @@ it("whatever an update does, comments and cells with names of their own change n
     runInNewContext(scripts.join("\n"), scope);
     return logged.filter((entry) => !String(entry).startsWith("learner-"));
   };
-  always(
+  await always(
     fc.property(lesson, lesson, fc.array(fc.nat(2), { minLength: 7 }), (before, after, deeds) => {
       const mine = before.flatMap(
         (text, index) =>

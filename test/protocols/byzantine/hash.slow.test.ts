@@ -8,9 +8,9 @@ import { always } from "../../support/always.ts";
 
 const sortedJson = configure({ deterministic: true }) as (data: unknown) => string;
 
-it("hashOf equals the MurmurHash3 of the JSON with sorted keys", () => {
+it("hashOf equals the MurmurHash3 of the JSON with sorted keys", async () => {
   const data = fc.jsonValue({ stringUnit: "binary" });
-  always(
+  await always(
     fc.property(data, fc.nat(), (value, seed) => {
       const bytes = new TextEncoder().encode(sortedJson(value));
       expect(hashOf(value, seed)).toBe(murmurhash.v3(bytes, seed));

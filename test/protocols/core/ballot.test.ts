@@ -26,8 +26,8 @@ describe("ballots compare", () => {
     expect(isAbove(ballot(10, 0), ballot(9, 0))).toBe(true);
   });
 
-  it("in a total order: of two different ballots exactly one is higher", () => {
-    always(
+  it("in a total order: of two different ballots exactly one is higher", async () => {
+    await always(
       fc.property(anyBallot, anyBallot, (a, b) => {
         const answers = [isAbove(a, b), isAbove(b, a), sameBallot(a, b)];
         expect(answers.filter(Boolean)).toHaveLength(1);
@@ -35,8 +35,8 @@ describe("ballots compare", () => {
     );
   });
 
-  it("transitively", () => {
-    always(
+  it("transitively", async () => {
+    await always(
       fc.property(fc.array(anyBallot, { minLength: 3, maxLength: 3 }), (ballots) => {
         const [low, middle, high] = ballots.sort(compareBallots);
         expect(compareBallots(low!, middle!)).toBeLessThanOrEqual(0);
@@ -59,8 +59,8 @@ describe("nextBallot", () => {
     expect(nextBallot(3, null)).toEqual(ballot(1, 3));
   });
 
-  it("is above everything the node has seen, and differs from every other node's", () => {
-    always(
+  it("is above everything the node has seen, and differs from every other node's", async () => {
+    await always(
       fc.property(anyBallot, fc.nat(4), fc.nat(4), (seen, one, other) => {
         expect(isAbove(nextBallot(one, seen), seen)).toBe(true);
         expect(sameBallot(nextBallot(one, seen), nextBallot(other, seen))).toBe(one === other);

@@ -5,9 +5,9 @@ import { nodes, withNode, type NodeSet } from "../../../src/protocols/core/index
 
 const gather = (members: readonly number[]): NodeSet => members.reduce<NodeSet>(withNode, []);
 
-it("withNode builds the same sorted set in any insertion order", () => {
+it("withNode builds the same sorted set in any insertion order", async () => {
   expect(gather([2, 0, 1])).toEqual(gather([1, 2, 0]));
-  always(
+  await always(
     fc.property(fc.array(fc.nat(20)), (members) => {
       expect(gather(members)).toEqual([...new Set(members)].sort((a, b) => a - b));
     }),

@@ -56,9 +56,9 @@ describe("flexible quorums", () => {
     expect(everyPairMeets(system)).toBe(true);
   });
 
-  it("are rejected exactly when phase-1 and phase-2 quorums need not intersect", () => {
+  it("are rejected exactly when phase-1 and phase-2 quorums need not intersect", async () => {
     const size = fc.integer({ min: 1, max: 6 });
-    always(
+    await always(
       fc.property(size, size, (phase1, phase2) => {
         const build = (): QuorumSystem => flexible(nodes(6), { phase1, phase2 });
         if (phase1 + phase2 > 6) expect(everyPairMeets(build())).toBe(true);

@@ -41,8 +41,8 @@ describe("createRandom", () => {
 describe("Random", () => {
   const anySeed = fc.integer();
 
-  it("integer stays within its inclusive range", () => {
-    always(
+  it("integer stays within its inclusive range", async () => {
+    await always(
       fc.property(anySeed, fc.integer(), fc.nat(1_000), (seed, min, span) => {
         const drawn = createRandom(seed).integer(min, min + span);
         expect(drawn).toBeGreaterThanOrEqual(min);
@@ -61,8 +61,8 @@ describe("Random", () => {
     expect(late.length).toBeLessThan(70);
   });
 
-  it("shuffle keeps every item", () => {
-    always(
+  it("shuffle keeps every item", async () => {
+    await always(
       fc.property(anySeed, fc.array(fc.nat()), (seed, items) => {
         expect(createRandom(seed).shuffle(items).sort(ascending)).toEqual([...items].sort(ascending));
       }),

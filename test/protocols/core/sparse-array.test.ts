@@ -70,8 +70,8 @@ const change = fc.oneof(
   fc.record({ kind: fc.constant("from" as const), index }),
 );
 
-it("a sparse array behaves like a Map, and equal contents have equal representations", () => {
-  always(
+it("a sparse array behaves like a Map, and equal contents have equal representations", async () => {
+  await always(
     fc.property(fc.array(change, { maxLength: 40 }), index, (changes, start) => {
       const model = new Map<number, string>();
       let array: SparseArray<string> = emptyArray;
@@ -112,12 +112,12 @@ describe("sparseDifference", () => {
     expect(sparseDifference(before, before)).toEqual({ set: [], gone: [] });
   });
 
-  it("is enough to rebuild the new version from the old", () => {
+  it("is enough to rebuild the new version from the old", async () => {
     const near = fc.oneof(
       fc.record({ kind: fc.constantFrom("with", "without"), index: fc.nat(600) }),
       fc.record({ kind: fc.constant("from"), index: fc.nat(100) }),
     );
-    always(
+    await always(
       fc.property(fc.nat(300), fc.array(near, { maxLength: 60 }), (count, changes) => {
         const before = filled(count);
         let after = before;

@@ -247,13 +247,13 @@ describe("Multi-Paxos rejects", () => {
   });
 });
 
-it("leaseLength ends a lease before a follower's timeout, for any drift within the bound", () => {
+it("leaseLength ends a lease before a follower's timeout, for any drift within the bound", async () => {
   const { leaseLength } = defaultRules<string, string, string>();
   const share = double({ min: 0, max: 1, noNaN: true });
   const moment = integer({ min: 0, max: 10_000_000 });
   const patience = integer({ min: 1_000, max: 1_000_000 });
   const drift = double({ min: 0, max: 0.9, noNaN: true });
-  assert(
+  await assert(
     property(drift, share, share, patience, moment, moment, (drift, one, two, patience, sent, later) => {
       const [leader, follower] = [one, two].map((share) => 1 - drift + 2 * drift * share) as [number, number];
       const holds =

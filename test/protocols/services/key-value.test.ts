@@ -15,8 +15,8 @@ const command: fc.Arbitrary<KeyValueCommand> = fc.oneof(
   fc.record({ kind: fc.constant("cas" as const), key, expected: fc.option(value), value }),
 );
 
-it("the key-value store does what its specification says", () => {
-  always(
+it("the key-value store does what its specification says", async () => {
+  await always(
     fc.property(fc.array(command), (commands) => {
       let state = keyValueStore.initial;
       const texts = new Map<string, string | null>();

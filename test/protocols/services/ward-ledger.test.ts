@@ -70,8 +70,8 @@ const command: fc.Arbitrary<LedgerCommand & BookOperation> = fc.oneof(
 );
 const commands = fc.array(command, { size: "medium" });
 
-test("wardLedger conforms to the accountBook specification", () => {
-  always(
+test("wardLedger conforms to the accountBook specification", async () => {
+  await always(
     fc.property(commands, (commands) => {
       let [state, expected] = [wardLedger.initial, accountBook.initial("")];
       for (const command of commands) {
@@ -86,14 +86,14 @@ test("wardLedger conforms to the accountBook specification", () => {
   );
 });
 
-test("wardLedger with open accounts and no transfers conforms to the per-account specification", () => {
+test("wardLedger with open accounts and no transfers conforms to the per-account specification", async () => {
   const opening = { Kurla: 7, Dadar: 0 };
   const simple = fc.record({
     kind: fc.constantFrom("deposit" as const, "withdraw" as const, "balance" as const),
     account: fc.constantFrom("Kurla", "Dadar"),
     amount: fc.integer({ min: 1, max: 9 }),
   });
-  always(
+  await always(
     fc.property(fc.array(simple), (operations) => {
       const accounts = ledger(opening);
       const balances = new Map(Object.keys(opening).map((name) => [name, accounts.initial(name)]));
@@ -109,8 +109,8 @@ test("wardLedger with open accounts and no transfers conforms to the per-account
   );
 });
 
-test("wardLedger conserves money: the total equals deposits minus withdrawals", () => {
-  always(
+test("wardLedger conserves money: the total equals deposits minus withdrawals", async () => {
+  await always(
     fc.property(commands, (commands) => {
       const { state, results } = outcomeOf(commands);
       const growth = commands.reduce((sum, command, nth) => sum + growthBy(command, results[nth]!), 0);

@@ -19,8 +19,8 @@ it("randomisedBackoff waits at least two round trips before a ballot times out",
   expect(policy.patience(1).min).toBe(milliseconds(20));
 });
 
-it("randomisedBackoff returns a valid timer span for any attempt", () => {
-  always(
+it("randomisedBackoff returns a valid timer span for any attempt", async () => {
+  await always(
     fc.property(fc.integer({ min: 1, max: 10_000 }), (attempt) => {
       for (const { min, max } of [policy.patience(attempt), policy.backoff(attempt)]) {
         expect(0 <= min && min <= max && Number.isSafeInteger(max)).toBe(true);

@@ -17,8 +17,8 @@ import { play, solutions } from "../../course/levels/solutions.ts";
 
 const { model } = await levelNumbered(4).load();
 
-test("choicesIn offers every enabled action of a random model, and boardPlayback draws it", () => {
-  always(
+test("choicesIn offers every enabled action of a random model, and boardPlayback draws it", async () => {
+  await always(
     fc.property(randomModel, fc.array(fc.nat(), { maxLength: 8 }), (random, picks) => {
       let run = runOf(random);
       for (const pick of picks) {

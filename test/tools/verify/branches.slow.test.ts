@@ -40,9 +40,9 @@ test("Branches finds no violation in the correct protocols, and is deterministic
   }
 });
 
-test("Branches reports only runs that the reference semantics allows, in random models", () => {
+test("Branches reports only runs that the reference semantics allows, in random models", async () => {
   let violations = 0;
-  always(
+  await always(
     fc.property(randomModel, (model) => {
       if (!canBranch(model) || !isWithin(model, initialOutcome(model).state)) return;
       const { violation } = batch(model, 30);

@@ -101,6 +101,9 @@ export const maxVectorLength = 15_000;
 
 const modules = new Map<string, WebAssembly.Module>();
 
+// The judge of an exercise removes `atob` from the realm that it shares with a solution.
+const { atob } = globalThis;
+
 function moduleOf(code: string): WebAssembly.Module {
   if (!modules.has(code))
     modules.set(code, new WebAssembly.Module(Uint8Array.from(atob(code), (byte) => byte.charCodeAt(0))));

@@ -16,7 +16,6 @@ export interface BundledCourse {
   readonly course: Course;
   /** The course file and the course's own exercises, by their paths in the bundle. */
   readonly files: readonly GeneratedFile[];
-  readonly hiddenSolutions: readonly string[];
   /** The keys of the course file that are about single students, and are therefore missing from the bundle. */
   readonly personalKeys: readonly string[];
 }
@@ -25,7 +24,6 @@ export interface BundledCourse {
 const sharedKeys = [
   "title",
   "homework",
-  "scoring",
   "points",
   "deadline",
   "timeZone",
@@ -33,18 +31,16 @@ const sharedKeys = [
   "grace",
   "late",
   "weights",
-  "unsafe",
 ];
 
 /** Keys that contain no personal data but are not copied verbatim into the bundle. */
-const localKeys = ["exercises", "hideSolutions", "keepUntil"];
+const localKeys = ["exercises", "hideSolutions", "keepUntil", "scoring", "unsafe"];
 
 /** @param graded the exercises that the bundle grades; empty for all. */
 export async function bundleCourse(file: string, graded: readonly string[]): Promise<BundledCourse> {
   const course = await loadCourse(file);
   const text = await readUserFile(file, (text) => text, fileLimits.course);
   const fields = parseCourseYaml(text) as Fields;
-  const { hiddenSolutions } = course;
   const { included = [], omitted = [] } = Object.groupBy(
     catalogue.flatMap(({ packed }) => packed ?? []),
     ({ slug }) => (graded.length === 0 || graded.includes(slug) ? "included" : "omitted"),
@@ -53,13 +49,10 @@ export async function bundleCourse(file: string, graded: readonly string[]): Pro
     ...sharedRules(fields, slugsOf(omitted)),
     ...(included.length > 0 && { exercises: slugsOf(included) }),
   };
-  const exercises = await Promise.all(
-    included.map((exercise) => exerciseFiles(exercise, hiddenSolutions.includes(exercise.slug))),
-  );
+  const exercises = await Promise.all(included.map(exerciseFiles));
   return {
     course,
     files: [{ path: coursePath, content: yamlOf(rules) }, ...exercises.flat()],
-    hiddenSolutions,
     personalKeys: Object.keys(fields).filter((key) => isPersonal(key) && !isEmpty(fields[key])),
   };
 }
@@ -98,15 +91,9 @@ function sharedRules(fields: Fields, omitted: readonly string[]): Fields {
   );
 }
 
-/**
- * The exercise's judge, with the stub and solution that the grader compares submissions with. Other files are omitted.
- */
-async function exerciseFiles(
-  { slug, folder }: PackedExercise,
-  isSolutionHidden: boolean,
-): Promise<readonly GeneratedFile[]> {
-  const names = [`${slug}.ts`, ...(isSolutionHidden ? [] : ["solution.ts"])];
-  const texts = names
+/** The exercise's judge and its stub. */
+async function exerciseFiles({ slug, folder }: PackedExercise): Promise<readonly GeneratedFile[]> {
+  const texts = [`${slug}.ts`]
     .filter((name) => existsSync(join(folder, name)))
     .map(async (name) => ({
       path: name,

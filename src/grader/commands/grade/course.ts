@@ -12,12 +12,13 @@ import {
 } from "../../../platform/files/index.ts";
 import {
   addExercises,
-  applyScoring,
+  applyScales,
   exercisesIn,
   mergeReports,
   oneLine,
   readCourse,
   readRoster,
+  stubWarning,
   withCourse,
   withRoster,
   type ClassReport,
@@ -36,9 +37,14 @@ export async function loadCourse(file: string, allowsUnknownWords = false): Prom
   const text = await readUserFile(file, (text) => text, fileLimits.course);
   const folders = orFileError(() => exercisesIn(text, file));
   await addExercises(folders, file).catch(asFileError);
-  for (const folder of folders) await warnOfCopiedExample(resolve(dirname(file), folder));
+  for (const folder of folders.map((one) => resolve(dirname(file), one))) {
+    await warnOfCopiedExample(folder);
+    const warning = await stubWarning(basename(folder), folder);
+    if (warning !== null) warn(warning);
+  }
   const course = orFileError(() => readCourse(text, file, allowsUnknownWords));
-  await applyScoring(course).catch(asFileError);
+  for (const note of course.notes) warn(note);
+  await applyScales(course).catch(asFileError);
   return course;
 }
 

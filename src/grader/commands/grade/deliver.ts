@@ -116,6 +116,7 @@ export async function writeReport(
   );
   const rendered = renderOrRefuse({ ...report, grades }, format, {
     madeAt: new Date(),
+    hasGradebook: members.some(({ isOfCanvas }) => isOfCanvas),
     ...(maximum !== undefined && { maximum }),
     ...(assignment !== undefined && { assignment }),
   });

@@ -1,6 +1,7 @@
 /** Decides which exercises a run of `paxoslab grade` covers. */
-import { catalogue } from "../../../judge/core/index.ts";
+import { catalogue, catalogued } from "../../../judge/core/index.ts";
 import { findSubmissions, readParts, type Course } from "../../index.ts";
+import { downloadOf } from "../../intake/downloads.ts";
 import { isOfCourse } from "../../../judge/study/stubs.ts";
 import { badUsage, warn } from "../../../platform/command/index.ts";
 
@@ -15,8 +16,9 @@ export function namedExercises(names: readonly string[]): readonly string[] {
 }
 
 /**
- * The exercises to grade without `--exercise`. A project counts only if the course file assigns it, or if the class has submitted
- * nothing but projects. Otherwise a project's stub in a forked repository, or one eager student, would raise everybody's maximum.
+ * The exercises to grade without `--exercise`, so that no eager student and no stub in a forked repository raises everybody's maximum.
+ * Unless the course file assigns it, an exercise does not count if few have submitted it, and a project counts only if the class has
+ * submitted nothing but projects.
  *
  * @throws NoSuchPath
  */
@@ -26,25 +28,35 @@ export async function defaultExercises(
   course: Course | null,
 ): Promise<readonly string[]> {
   const all = catalogue.map(({ slug }) => slug);
-  const projects = catalogue.flatMap(({ slug, isProject }) => (isProject ? slug : []));
-  const defaults = all.filter((slug) => !projects.includes(slug) || assigns(course, slug));
+  const isOptional = (slug: string): boolean => catalogued(slug).isProject === true && !assigns(course, slug);
   const { submissions } = await findSubmissions(paths, { slugs: all, isSingle });
-  const attempted = new Set<string>();
-  for (const { parts } of submissions) {
-    for (const found of await readParts(parts, projects))
-      if (found.kind === "text" && !defaults.includes(found.exercise) && !isOfCourse(found.text))
-        attempted.add(found.exercise);
-  }
-  if (attempted.size === 0) return defaults;
-  for (const { parts } of submissions) {
-    if (!(await readParts(parts, defaults)).some(({ kind }) => kind === "text")) continue;
-    for (const slug of attempted)
-      warn(
-        `${slug} was submitted but not graded. To grade this project, name it with --exercise, or under "points" in the course file.`,
-      );
-    return defaults;
-  }
-  return all.filter((slug) => defaults.includes(slug) || attempted.has(slug));
+  const submitted: { readonly download: string; readonly slug: string }[] = [];
+  for (const { parts } of submissions)
+    for (const found of await readParts(parts, all))
+      if (found.kind === "text" && !(isOptional(found.exercise) && isOfCourse(found.text)))
+        submitted.push({ download: isSingle ? "" : downloadOf(parts[0]!), slug: found.exercise });
+  const hasOthers = submitted.some(({ slug }) => !isOptional(slug));
+  const eligible = submitted.filter(({ slug }) => !hasOthers || !isOptional(slug));
+  // Each download may be another homework.
+  const common = [...Map.groupBy(eligible, ({ download }) => download).values()].flatMap(commonIn);
+  const extra = new Set(
+    submitted.map(({ slug }) => slug).filter((slug) => !common.includes(slug) && !assigns(course, slug)),
+  );
+  for (const slug of extra)
+    warn(
+      `${slug} was submitted but not graded. To grade it, name it with --exercise, or under "points" in the course file.`,
+    );
+  return all.filter((slug) => common.includes(slug) || !(extra.has(slug) || isOptional(slug)));
+}
+
+/** The exercises that have as many submissions as any other, or else several, and a quarter of that number. */
+function commonIn(submitted: readonly { readonly slug: string }[]): readonly string[] {
+  const counts = [...Map.groupBy(submitted, ({ slug }) => slug)].map(([slug, { length }]) => ({
+    slug,
+    length,
+  }));
+  const max = Math.max(...counts.map(({ length }) => length));
+  return counts.flatMap(({ slug, length }) => (length >= Math.min(max, Math.max(2, max / 4)) ? slug : []));
 }
 
 const assigns = (course: Course | null, slug: string): boolean =>

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { catalogue } from "../../../judge/core/index.ts";
 import { makeFolder } from "../../../platform/files/index.ts";
 import { nameOfZone } from "../../course/times.ts";
-import { badUsage, cannotBeWritten, warn } from "../../../platform/command/index.ts";
+import { badUsage, cannotBeWritten, courseFileOf, warn } from "../../../platform/command/index.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 import { bundleCourse } from "./bundled-course.ts";
 import { fileError } from "./course.ts";
@@ -21,10 +21,11 @@ const kinds = { gradescope, actions };
 export async function init(
   kind: keyof typeof kinds,
   paths: readonly string[],
-  { exercise = [], course }: GradeFlags,
+  { exercise = [], course: given }: GradeFlags,
 ): Promise<void> {
   const [folder] = paths;
   if (folder === undefined || paths.length > 1) throw badUsage("--init needs exactly one output folder.");
+  const course = courseFileOf(given);
   const bundled = course === undefined ? null : await bundleCourse(course, exercise);
   const unknown = exercise.find((slug) => !catalogue.some((entry) => entry.slug === slug));
   if (unknown !== undefined) throw badUsage(`Unknown exercise "${unknown}".`);
@@ -36,9 +37,13 @@ export async function init(
   // Fail before packing the package, which takes a while.
   await withWriteErrors(folder, () => makeFolder(folder));
   const notApplied = bundled === null ? [] : rulesNotApplied(kind, bundled, exercise);
-  const hiddenSolutions = bundled?.hiddenSolutions ?? [];
+  // The course's weights refer to the checks of their exercises.
+  const needed = [...exercise, ...(bundled?.course.weights.keys() ?? [])];
+  const unneeded = catalogue.flatMap(({ slug }) =>
+    exercise.length === 0 || needed.includes(slug) ? [] : slug,
+  );
   const made = await chosen.make({
-    tarball: await packSelf(hiddenSolutions),
+    tarball: await packSelf(unneeded),
     exercises: exercise,
     course: bundled?.files ?? [],
     timeZone: nameOfZone(bundled?.course.timeZone ?? ""),
@@ -47,13 +52,10 @@ export async function init(
   await withWriteErrors(folder, async () => {
     for (const file of made) await write(folder, file);
   });
-  warn(hiddenSolutions.length === 0 ? solutionsNotice : referenceNotice);
+  warn(referenceNotice);
   if (notApplied.length > 0)
     warnOfDoubt({ text: `Some rules of ${course} are not applied on this platform:`, lines: notApplied });
 }
-
-const solutionsNotice =
-  'The bundle contains the commented solutions. To leave them out, pass a --course file that sets "hideSolutions: all".';
 
 async function withWriteErrors(folder: string, work: () => void | Promise<void>): Promise<void> {
   try {
@@ -74,8 +76,8 @@ async function write(folder: string, { path, content }: GeneratedFile): Promise<
 const root = fileURLToPath(new URL("../../../..", import.meta.url));
 
 /** Packs this package itself as a tarball, because it is not published in a registry. */
-function packSelf(hiddenSolutions: readonly string[]): Promise<Uint8Array> {
+function packSelf(unneeded: readonly string[]): Promise<Uint8Array> {
   if (!existsSync(join(root, "dist/cli/bin.js")))
     throw fileError("This copy of paxoslab has not been built. Run npm run build.");
-  return packGrader(root, hiddenSolutions);
+  return packGrader(root, unneeded);
 }

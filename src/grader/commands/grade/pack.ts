@@ -1,5 +1,5 @@
 import { globSync, readdirSync, readFileSync, statSync } from "node:fs";
-import { join, relative } from "node:path";
+import { join, posix, relative } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { pack } from "tar-stream";
@@ -8,14 +8,26 @@ import { pack } from "tar-stream";
 const notForGrading =
   /\.(?:d\.ts|test\.ts)$|README\.md$|^dist\/(?:lab\/(?:page|player)|kernel\/declarations)\//;
 
-/** Packs only what grading needs: no lessons, manual or pages, and none of the hidden solutions. */
-export const packGrader = (root: string, hiddenSolutions: readonly string[]): Promise<Uint8Array> =>
-  packPackage(root, (file) => {
-    const [top, slug = ""] = file.split("/");
-    if (top === "solutions") return !hiddenSolutions.includes(slug);
-    if (top === "dist") return !notForGrading.test(file);
-    return ["package.json", "LICENSE"].includes(file);
-  });
+/**
+ * Packs only what grading needs: no lessons, manual, pages or solutions.
+ * @param unneeded exercises whose judges, each with a correct program, are left out unless another module imports them.
+ */
+export function packGrader(root: string, unneeded: readonly string[]): Promise<Uint8Array> {
+  const isUnneeded = (file: string): boolean =>
+    unneeded.includes(
+      /^dist\/(?:chunks\/(.+)\.js$|judge\/exercises\/([^/]+)\/)/.exec(file)?.slice(1).join("") ?? "",
+    );
+  const built = packageFiles(root).filter((file) => file.startsWith("dist/") && !notForGrading.test(file));
+  const included = new Set(built.filter((file) => !isUnneeded(file)));
+  for (const file of included) {
+    if (!file.endsWith(".js")) continue;
+    for (const [, path] of readFileSync(join(root, file), "utf8").matchAll(/(?:from|import) ?"(\.[^"]+)"/g)) {
+      const imported = posix.join(posix.dirname(file), path!);
+      if (isUnneeded(imported)) included.add(imported);
+    }
+  }
+  return packPackage(root, (file) => included.has(file) || ["package.json", "LICENSE"].includes(file));
+}
 
 /**
  * Packs a built package into a tarball that npm can install. It does without `npm pack`, whose `prepack` and `prepare`

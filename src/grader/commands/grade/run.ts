@@ -68,10 +68,15 @@ import { rm } from "node:fs/promises";
 export const sharedSeedText =
   "All shards need the same seed. Pass the same secret string to each with --seed.";
 
+const worksheetText =
+  "--format moodle needs Moodle's grading worksheet as --roster. The number in a folder's name may be that of a group, whose grade would go to the participant with that number.";
+
 /** Grades submissions or, with `--from`, reformats existing reports. Resolves with the exit code. */
 export async function grade(paths: readonly string[], flags: GradeFlags): Promise<number> {
   validateFlags(paths, flags);
   if (flags.shard !== undefined && flags.seed === undefined) throw badUsage(sharedSeedText);
+  if (flags.format === "moodle" && flags.roster === undefined && flags.from !== true)
+    throw badUsage(worksheetText);
   const course = flags.course === undefined ? null : await loadCourse(flags.course);
   const members = flags.roster === undefined ? null : await loadRoster(flags.roster);
   const exercises = await chosenExercises(paths, flags, course);
@@ -87,6 +92,8 @@ export async function grade(paths: readonly string[], flags: GradeFlags): Promis
       ? await readMerged(paths, members ?? [])
       : await gradeSubmissions(paths, exercises, flags, { verdictPath: verdicts, members: members ?? [] });
   if (judged === null) return gradeExitCode.interrupted;
+  if (flags.format === "moodle" && members === null && judged.grades.every(({ name }) => name === undefined))
+    throw badUsage(worksheetText);
   // The roster may be among the submissions, which is where a semester keeps Moodle's worksheet.
   const leftOut = judged.leftOut?.filter(({ path }) => path !== basename(flags.roster ?? ""));
   const report = { ...judged, ...(leftOut && { leftOut }) };
@@ -211,11 +218,13 @@ export async function gradeSubmissions(
     members,
     earlierSeed,
     otherVerdicts,
+    again = [],
   }: {
     readonly verdictPath: string | null;
     readonly members: readonly Member[];
     readonly earlierSeed?: number;
     readonly otherVerdicts?: readonly string[];
+    readonly again?: readonly string[];
   },
 ): Promise<ClassReport | null> {
   const isolation = await isolationFor(flags);
@@ -239,6 +248,7 @@ export async function gradeSubmissions(
       isolation,
       jobs,
       verdicts,
+      again,
       given: givenTexts,
       signal: stop.signal,
       isSingle: isSingle(flags),

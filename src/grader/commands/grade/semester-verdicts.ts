@@ -3,7 +3,8 @@ import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { namesText } from "../../class/members.ts";
-import { changedSince, type ClassReport, type Homework } from "../../index.ts";
+import { normalizedName } from "../../class/names.ts";
+import { changedSince, listStudents, type ClassReport, type Homework } from "../../index.ts";
 import { expandPatterns, type Shard, badUsage } from "../../../platform/command/index.ts";
 import { gradeExitCode } from "../exit-codes.ts";
 import { fileError } from "./course.ts";
@@ -15,6 +16,8 @@ import { readMerged } from "./stored-reports.ts";
 export interface JudgingFlags extends Pick<GradeFlags, "seed" | "jobs" | "shard" | "allowWeakIsolation"> {
   /** The reports of shards, which take the place of judging. */
   readonly from?: readonly string[];
+  /** A student whose submission is judged even if it has not changed. */
+  readonly again?: string;
 }
 
 type Files = ReturnType<typeof filesOf>;
@@ -32,7 +35,7 @@ const verdictFilesOf = ({ verdicts, shards }: Files): readonly string[] => [
 export async function judgeHomework(
   homework: Homework,
   semesterFolder: SemesterFolder,
-  { from, ...flags }: JudgingFlags,
+  { from, again, ...flags }: JudgingFlags,
   stored: ClassReport | null,
 ): Promise<ClassReport | null> {
   const files = filesOf(homework, semesterFolder);
@@ -40,6 +43,7 @@ export async function judgeHomework(
     verdictPath: files.verdicts,
     otherVerdicts: verdictFilesOf(files),
     members: [],
+    ...(again !== undefined && { again: await submissionsOf(again, homework, files) }),
     ...(stored !== null && { earlierSeed: stored.seed }),
   };
   const judged =
@@ -52,6 +56,20 @@ export async function judgeHomework(
   const report = { ...judged, leftOut: (judged.leftOut ?? []).filter(({ path }) => !isRead(path)) };
   await writeReport(report, { format: "json", out: files.judged }, [], { isQuiet: true });
   return report;
+}
+
+/** The submissions that have this in their names. @throws CliError if there is none. */
+async function submissionsOf(
+  student: string,
+  { exercises }: Homework,
+  { submissions }: Files,
+): Promise<readonly string[]> {
+  const all = (await listStudents([submissions], { slugs: exercises, isSingle: false })).flat();
+  const found = all.filter((name) => normalizedName(name).includes(normalizedName(student)));
+  if (found.length > 0) return found;
+  throw badUsage(
+    `--again: no submission in ${submissions} has "${student}" in its name. There are: ${namesText(all)}.`,
+  );
 }
 
 /**

@@ -4,7 +4,7 @@
 import { existsSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { makeFolder } from "../../../platform/files/index.ts";
+import { makeFolder, readStored } from "../../../platform/files/index.ts";
 import { isTime, nameOfZone } from "../../course/times.ts";
 import {
   acceptsCanvasFeedback,
@@ -15,6 +15,7 @@ import {
   marksOf,
   readCourse,
   Semester,
+  withIssuedVerdicts,
   type ClassReport,
   type Doubt,
   type Grade,
@@ -47,6 +48,14 @@ export interface SemesterFlags extends JudgingFlags {
 const example = new URL("../../../../docs/example-semester.yaml", import.meta.url);
 const firstDayOfExample = "2026-10-05";
 
+const studentsData = `
+# Data about students. The course file gets their names with the first extension or adjustment.
+/course.yaml
+/class.csv
+/submissions/
+/grades/
+`;
+
 /** Writes the example with its dates moved to the given first day, in the machine's time zone. */
 export async function initSemester(day: string, { folder }: SemesterFlags): Promise<void> {
   if (!/^\d{4}-\d\d-\d\d$/.test(day) || !isTime(day))
@@ -60,6 +69,8 @@ export async function initSemester(day: string, { folder }: SemesterFlags): Prom
   await write({ kind: "text", text }, course);
   const { homework } = readCourse(text, course);
   for (const { name } of homework) makeFolder(join(submissions, name));
+  const ignored = join(folder, ".gitignore");
+  await write({ kind: "text", text: `${(await readStored(ignored)) ?? ""}${studentsData}` }, ignored);
   const first = homework[0]!.name;
   console.log(`Review the course file and adapt it. Save your class roster as ${roster}, with names and email addresses.
 When ${first} is due, put the downloaded submissions into ${join(submissions, first)}, and run: paxoslab semester grade ${first}`);
@@ -109,12 +120,12 @@ async function loadGradedHomework(
     if (!isFresh && !existsSync(files.judged))
       warn(`${files.judged} is missing, and will be computed again.`);
     const [judged, earlier] = [await storedReport(files.judged), await storedReport(files.grades)];
-    // --seed and --from apply only to the homework that was named.
-    const { seed: _seed, from: _from, ...general } = flags;
+    // --seed, --from and --again apply only to the homework that was named.
+    const { seed: _seed, from: _from, again: _again, ...general } = flags;
     const isJudgedNow = isFresh || judged === null;
     const report = isJudgedNow
       ? await judgeHomework(homework, semesterFolder, isFresh ? flags : general, judged ?? earlier)
-      : judged;
+      : withIssuedVerdicts(judged, earlier);
     if (report === null) return null;
     const read = await withTables(homework, report, earlier, semesterFolder);
     if (isJudgedNow) graded.push({ ...read, changed: [], earlier });

@@ -130,12 +130,12 @@ const gradescopeTimes = ({ timeZone }: Bundle): string => `\
 `;
 
 export const referenceNotice =
-  "The judge compares answers with a correct program, so the bundle contains one for every exercise, even if its solution is hidden.";
+  "The judge compares answers with a correct program, so the bundle contains one for each exercise that it grades, without comments.";
 
 const contentsSection = ({ notApplied }: Bundle): string => `
 ## What the bundle contains
 
-It contains the grader, the solutions that the course does not hide with \`hideSolutions\`, and the course's rules for all students, without
+It contains the grader, and the course's rules for all students, without
 comments. After changing the course, write the bundle again with \`paxoslab grade --init\`.
 
 ${referenceNotice}

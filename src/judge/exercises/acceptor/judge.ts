@@ -38,10 +38,12 @@ export const exercise = exerciseWithPort(port, {
   harm: "two different values are chosen",
   answers: { initial: acceptorState, onPrepare: acceptorTransition, onAccept: acceptorTransition },
   sources: acceptorSources("acceptorRole"),
+  points: 13,
   cases: [
     {
       name: "promises a higher ballot, and reports the proposal that it has accepted",
       points: 1,
+      needs: ["keeps its accepted proposal when it promises", "refuses a prepare below its promise"],
       hint: 2,
       why: "This is the promise rule. The accepted value may already be chosen, and this report may be the only way for the next proposer to find out.",
       run: withoutCrashes("promises"),
@@ -56,6 +58,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "refuses a prepare below its promise",
       points: 1,
+      needs: ["promises a higher ballot", "accepts at the promised"],
       hint: 1,
       why: "This is the promise rule. An acceptor that promises a lower ballot tends to forget the higher one, whose proposer is counting on it.",
       run: withoutCrashes("refuses a prepare"),
@@ -63,6 +66,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "tells the truth when a prepare is duplicated",
       points: 1,
+      needs: ["keeps its accepted proposal when it promises", "refuses a prepare below its promise"],
       hint: 2,
       why: "This is the promise rule. The first reply may have been lost, so the proposer may act on the second. It has to be just as true.",
       run: withoutCrashes("duplicate prepare"),
@@ -70,6 +74,11 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "accepts at the promised ballot, and tells every learner",
       points: 1,
+      needs: [
+        "keeps its accepted proposal when it promises",
+        "refuses a prepare below its promise",
+        "refuses an accept below its promise",
+      ],
       hint: 1,
       why: "This is the accept rule. A learner recognises a chosen value by counting matching accepted messages, so each learner needs an accurate one.",
       run: withoutCrashes("accepts"),
@@ -77,6 +86,11 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "never lets a late proposal replace a higher one",
       points: 1,
+      needs: [
+        "keeps its accepted proposal when it promises",
+        "refuses a prepare below its promise",
+        "refuses an accept below its promise",
+      ],
       hint: 2,
       why: "This is the accept rule. An accept can overtake its own prepare. If a lower proposal then takes its place, the next proposer is told about the wrong value.",
       run: withoutCrashes("highest proposal"),
@@ -84,6 +98,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "refuses an accept below its promise",
       points: 1,
+      needs: ["keeps its accepted proposal when it promises", "accepts at the promised"],
       hint: 1,
       why: "This is the accept rule. The proposer of the higher ballot picked its value on the assumption that this acceptor accepts nothing lower.",
       run: withoutCrashes("refuses an accept"),
@@ -91,20 +106,21 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "persists its state before it replies",
       points: 1,
+      needs: ["keeps its accepted proposal when it promises", "accepts at the promised"],
       hint: 3,
       why: "The power can fail between any two effects. After the restart, everything that other nodes were told must still be true.",
       run: withCrashes("durable"),
     },
     {
       name: "three acceptors choose a value, and never two",
-      points: 3,
+      points: 0,
       isRun: true,
       why: "This is what all the rules are for: Paxos must be able to choose a value, and must never choose a second one.",
       run: agreement,
     },
     {
       name: "three acceptors never choose two values, even when one crashes and restarts",
-      points: 2,
+      points: 0,
       isRun: true,
       why: "A restarted acceptor is still bound by everything that it said before the crash.",
       run: agreementWithCrashes,

@@ -65,10 +65,16 @@ function problemOf({ min, max }: TimerSpan, cap: number): string | null {
 
 export const exercise = exerciseOfFunctions<BackoffModule>("backoff", {
   answers: { backoff: object({ min: number(), max: number() }) },
+  points: 10,
   cases: [
     {
       name: "returns a valid range within the cap, for every attempt",
       points: 2,
+      needs: [
+        "ends every duel when latency is constant",
+        "ends every duel when a phase",
+        "ends half of the duels",
+      ],
       hint: 3,
       why: "A duel can last for any number of ballots, and each nack needs a wait that the timer accepts and the cap allows.",
       run: ranges("range"),
@@ -83,6 +89,7 @@ export const exercise = exerciseOfFunctions<BackoffModule>("backoff", {
     {
       name: "ends every duel when a phase takes twenty times as long as expected",
       points: 2,
+      needs: ["returns a valid range", "ends every duel when latency is constant"],
       hint: 2,
       why: "A proposer is not told that the network has become slow, so its waits have to adapt to the real latency by themselves.",
       run: endsOnSlowNetwork,
@@ -90,6 +97,7 @@ export const exercise = exerciseOfFunctions<BackoffModule>("backoff", {
     {
       name: "ends half of the duels within twice the median time of the reference",
       points: 2,
+      needs: ["returns a valid range", "ends every duel when latency is constant"],
       hint: 2,
       why: "A proposer that retries too early preempts the others again, and one that retries too late leaves the system idle.",
       run: isQuick({
@@ -101,6 +109,7 @@ export const exercise = exerciseOfFunctions<BackoffModule>("backoff", {
     {
       name: "recovers as quickly when the other proposer crashes",
       points: 1,
+      needs: ["ends every duel when latency is constant"],
       hint: 2,
       why: "A proposer backs off so that its rival can finish. If the rival has crashed, the whole wait is lost time.",
       run: isQuick({

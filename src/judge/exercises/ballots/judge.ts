@@ -22,6 +22,7 @@ export const exercise = exerciseWithPort(port, {
     compareBallots: (source, a, b) => `Math.sign(compareBallots(${source(a)}, ${source(b)}))`,
     parseBallotRejects: (source, text) => `parseBallot(${source(text)})`,
   },
+  points: 14,
   cases: [
     {
       name: "orders ballots by round first, as numbers",
@@ -47,6 +48,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "starts in round 1 or above",
       points: 1,
+      needs: ["picks a ballot above the one that it has seen", "never uses a ballot twice"],
       hint: 2,
       why: "By the convention of this course, proposers start in round 1, which leaves round 0 below every ballot that they use.",
       run: duels("first"),
@@ -61,6 +63,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "puts the node's own id into its ballots",
       points: 2,
+      needs: ["picks a ballot above the one that it has seen", "never uses a ballot twice"],
       hint: 2,
       why: "The id is what keeps the ballots of different proposers apart, without any coordination between them.",
       run: duels("own node"),

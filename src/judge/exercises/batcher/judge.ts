@@ -13,10 +13,16 @@ const commands = array(object({ client: whole, number: whole, askedAt: whole }))
 export const exercise = exerciseWithPort(port, {
   harm: "a command is lost, enters the log twice, or overtakes an earlier command of its client",
   answers: { nextBatch: commands, requeue: commands },
+  points: 15,
   cases: [
     {
       name: "sends a full batch at once, oldest commands first",
       points: 1,
+      needs: [
+        "sends a partial batch",
+        "sends nothing while the window is full",
+        "holds back a client that has a command in flight",
+      ],
       hint: 1,
       why: "Once `size` commands are eligible, waiting only adds latency, and taking the oldest ones ensures that none starves.",
       run: batches("full"),
@@ -24,6 +30,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "holds a partial batch until an eligible command has waited for `delay`",
       points: 1,
+      needs: ["sends a partial batch"],
       hint: 1,
       why: "A slot costs almost the same for one command as for fifty, so a batch that could still fill up should wait.",
       run: batches("waits"),
@@ -38,6 +45,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "sends nothing while the window is full",
       points: 1,
+      needs: ["sends a full batch", "sends a partial batch"],
       hint: 1,
       why: "The window limits how far a proposer runs ahead of the decided slots, and so how much work it may have to repeat.",
       run: batches("window"),
@@ -52,6 +60,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "serves the other clients while one is held back",
       points: 1,
+      needs: ["holds back a client that has a command in flight"],
       hint: 2,
       why: "Order matters only within one client, so the eligible commands form their batch as if the others were not in the queue.",
       run: batches("other clients"),
@@ -59,6 +68,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "puts several commands of one client into one batch, in order",
       points: 1,
+      needs: ["sends a partial batch", "holds back a client that has a command in flight"],
       hint: 2,
       why: "A batch is chosen as a whole or not at all, so commands in the same batch cannot overtake each other.",
       run: batches("one client"),
@@ -66,6 +76,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "leaves the queue unchanged when its own batch is chosen",
       points: 1,
+      needs: ["returns a batch that lost its slot to the queue"],
       hint: 3,
       why: "The commands of the batch are in the log and must not be proposed again, while those in the queue still need a slot.",
       run: decisions("won"),
@@ -86,7 +97,7 @@ export const exercise = exerciseWithPort(port, {
     },
     {
       name: "each command enters the log once and in its client's order, whichever slots are lost",
-      points: 2,
+      points: 0,
       isRun: true,
       why: "Batching is only an optimisation, so clients must get the same guarantees as with one command in each slot.",
       run: allOf(fewHistories, ifSuspect(manyHistories)),

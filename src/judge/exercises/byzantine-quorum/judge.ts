@@ -21,6 +21,7 @@ export const exercise = exerciseWithPort(port, {
     supporters: nodeIds,
     believed: nullable(string()),
   },
+  points: 22,
   cases: [
     {
       name: "computes how many nodes may be faulty",
@@ -39,6 +40,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "any two quorums share a correct node",
       points: 2,
+      needs: ["quorums are no larger than needed"],
       hint: 2,
       why: "If all their common members are faulty, one quorum can vote for the drains and the other for the pumps.",
       run: quorumSizes("consistent"),
@@ -46,6 +48,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "quorums are no larger than needed",
       points: 1,
+      needs: ["any two quorums share a correct node"],
       hint: 2,
       why: "A node waits for the slowest member of a quorum, and faulty nodes may never answer at all.",
       run: quorumSizes("smallest"),
@@ -53,6 +56,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "returns no quorum size if too many nodes may be faulty",
       points: 1,
+      needs: ["any two quorums share a correct node", "quorums are no larger than needed"],
       hint: 2,
       why: "With 3f nodes or fewer, a quorum that is large enough for consistency is too large for availability.",
       run: quorumSizes("none"),
@@ -74,6 +78,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "returns no split if the quorums are consistent",
       points: 1,
+      needs: ["finds two quorums whose", "finds disjoint quorums, and a quorum"],
       hint: 1,
       why: "If any two quorums share more than f nodes, one of those is correct. A false alarm rules out a safe system.",
       run: splits("consistent"),
@@ -88,6 +93,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "returns no stall if a quorum is always available",
       points: 1,
+      needs: ["finds nodes whose silence blocks every quorum"],
       hint: 3,
       why: "If you see a danger that does not exist, you pay for machines that you do not need.",
       run: stalls("available"),
@@ -102,6 +108,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "believes a digest that enough different nodes support",
       points: 2,
+      needs: ["believes no digest that too few nodes support"],
       hint: inContract,
       why: "Faulty nodes may vote first, or more often, but that must not keep a node from believing the others.",
       run: belief("enough"),
@@ -109,13 +116,14 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "believes no digest that too few nodes support",
       points: 2,
+      needs: ["believes a digest that enough"],
       hint: inContract,
       why: "A threshold protects you only if it counts different nodes that voted for the very same digest.",
       run: belief("too few"),
     },
     {
       name: "correct nodes never disagree, and silent nodes cannot block them",
-      points: 3,
+      points: 0,
       isRun: true,
       why: "This is what Byzantine quorums are for: faulty nodes can neither split the correct ones nor stop them.",
       run: vote("vote"),

@@ -23,6 +23,7 @@ export const exercise = exerciseWithPort(port, {
   sources: {
     proposals: (source, ...args) => `proposals(${args.map((arg) => source(arg)).join(", ")}, correctLeader)`,
   },
+  points: 6,
   cases: [
     {
       name: "gives the acceptor the node's promise and the proposal accepted in that slot",
@@ -54,7 +55,7 @@ export const exercise = exerciseWithPort(port, {
     },
     {
       name: "nodes agree on every slot across elections and crashes",
-      points: 2,
+      points: 0,
       isRun: true,
       why: "Each role is safe only if it is given the right state. If nodes disagree on a slot, a command that a client saw succeed can be lost.",
       run: allOf(...[views, updates, campaigns, recoveries].map((suite) => suite("agreement"))),

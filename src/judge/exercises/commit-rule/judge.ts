@@ -23,6 +23,7 @@ export const exercise = exerciseOfFunctions<CommitRuleModule>("commit-rule", {
       object({ success: literal(true), log: array(entrySchema), commitIndex: whole, matchIndex: whole }),
     ]),
   },
+  points: 36,
   cases: [
     {
       name: "finds the highest index that a majority of the members has reached",
@@ -48,6 +49,7 @@ export const exercise = exerciseOfFunctions<CommitRuleModule>("commit-rule", {
     {
       name: "never commits an entry of an earlier term by counting replicas",
       points: 2,
+      needs: ["commits up to the agreed"],
       hint: 2,
       why: "In figure 8, an entry of term 2 is on three of five servers, and yet a server whose log ends in term 3 is elected and overwrites it.",
       run: committing("own term"),
@@ -55,6 +57,7 @@ export const exercise = exerciseOfFunctions<CommitRuleModule>("commit-rule", {
     {
       name: "never lowers the leader's commit index",
       points: 1,
+      needs: ["commits up to the agreed"],
       hint: 2,
       why: "A new leader starts with a matchIndex of 0 for every follower, but the entries that it knows to be committed remain so.",
       run: committing("leader keeps commits"),
@@ -62,6 +65,7 @@ export const exercise = exerciseOfFunctions<CommitRuleModule>("commit-rule", {
     {
       name: "recognises a log that is at least as up-to-date",
       points: 1,
+      needs: ["recognises a log that is behind"],
       hint: noHint,
       why: "If voters turn down such a log, there may be no server that can win an election.",
       run: comparing("up to date"),
@@ -69,6 +73,7 @@ export const exercise = exerciseOfFunctions<CommitRuleModule>("commit-rule", {
     {
       name: "recognises a log that is behind",
       points: 2,
+      needs: ["recognises a log that is at least as up-to-date"],
       hint: noHint,
       why: "A log with an earlier last term, or a shorter one with the same last term, may lack a committed entry.",
       run: comparing("behind"),
@@ -76,6 +81,7 @@ export const exercise = exerciseOfFunctions<CommitRuleModule>("commit-rule", {
     {
       name: "votes for an eligible candidate, also when asked again or in a new term",
       points: 1,
+      needs: ["votes for one candidate", "never votes for a candidate whose log is behind"],
       hint: noHint,
       why: "Every needless refusal makes an election more likely to fail, and the cluster is unavailable until one succeeds.",
       run: voting("votes"),
@@ -83,6 +89,7 @@ export const exercise = exerciseOfFunctions<CommitRuleModule>("commit-rule", {
     {
       name: "votes for one candidate per term, and never in an old term",
       points: 2,
+      needs: ["votes for an eligible"],
       hint: noHint,
       why: "A server that can vote twice in a term lets two candidates each win a majority, and it no longer remembers its vote in an old term.",
       run: voting("one vote"),
@@ -90,6 +97,7 @@ export const exercise = exerciseOfFunctions<CommitRuleModule>("commit-rule", {
     {
       name: "never votes for a candidate whose log is behind",
       points: 2,
+      needs: ["votes for an eligible"],
       hint: noHint,
       why: "This election restriction is what keeps committed entries: every majority includes a server that has them and refuses a candidate that does not.",
       run: voting("restriction"),
@@ -97,6 +105,11 @@ export const exercise = exerciseOfFunctions<CommitRuleModule>("commit-rule", {
     {
       name: "refuses AppendEntries from an old term",
       points: 1,
+      needs: [
+        "accepts and appends entries",
+        "replaces a conflicting entry",
+        "keeps the entries that do not conflict",
+      ],
       hint: 3,
       why: "The follower may have voted in the later term, and the winner relies on the deposed leader committing nothing more.",
       run: appending("old term"),
@@ -104,6 +117,11 @@ export const exercise = exerciseOfFunctions<CommitRuleModule>("commit-rule", {
     {
       name: "refuses AppendEntries that fails the consistency check",
       points: 2,
+      needs: [
+        "accepts and appends entries",
+        "replaces a conflicting entry",
+        "keeps the entries that do not conflict",
+      ],
       hint: 3,
       why: "Matching the entry at prevLogIndex is the only evidence that the two logs are equal up to there (the Log Matching property).",
       run: appending("consistency"),
@@ -111,6 +129,11 @@ export const exercise = exerciseOfFunctions<CommitRuleModule>("commit-rule", {
     {
       name: "accepts and appends entries that continue its log",
       points: 1,
+      needs: [
+        "refuses AppendEntries from an old term",
+        "refuses AppendEntries that fails",
+        "replaces a conflicting entry",
+      ],
       hint: 3,
       why: "A follower that refuses a valid message never catches up, and so never counts towards a majority.",
       run: appending("accepts"),
@@ -146,27 +169,28 @@ export const exercise = exerciseOfFunctions<CommitRuleModule>("commit-rule", {
     {
       name: "never lowers a follower's commit index",
       points: 1,
+      needs: ["follows leaderCommit as far"],
       hint: 3,
       why: "Committed entries may already have been applied, and a delayed message cannot undo that.",
       run: appending("follower keeps commits"),
     },
     {
       name: "repairs the six logs of figure 7",
-      points: 1,
+      points: 0,
       isRun: true,
       why: "A new leader finds followers with missing entries, extra entries or both, and must bring them all to its own log.",
       run: figure7,
     },
     {
       name: "loses no committed entry in figure 8",
-      points: 2,
+      points: 0,
       isRun: true,
       why: "This run is the reason for the commit rule: an entry can be on a majority and still be overwritten.",
       run: figure8,
     },
     {
       name: "loses no committed entry when leaders change and messages are lost",
-      points: 3,
+      points: 0,
       isRun: true,
       why: "This is what all the rules are for: every later leader has each committed entry, so all servers apply the same commands in the same order.",
       run: anyRun,

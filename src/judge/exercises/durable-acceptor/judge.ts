@@ -15,10 +15,11 @@ export const exercise = exerciseWithPort(port, {
   harm: "two different values are chosen",
   answers: { initial: acceptorState, onPrepare: acceptorTransition, onAccept: acceptorTransition },
   sources: acceptorSources("durableAcceptor"),
+  points: 16,
   cases: [
     {
       name: "promises, accepts and refuses as an acceptor must",
-      points: 2,
+      points: 0,
       hint: { none: "The stub already does this, and the acceptor exercise explains it." },
       why: "Stable storage only preserves what the acceptor has decided, so the decisions have to be correct first.",
       run: writes("protocol"),
@@ -33,6 +34,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "persists its whole state when it accepts",
       points: 2,
+      needs: ["promises, accepts and refuses"],
       hint: 1,
       why: "Without the proposal on disk, a chosen value can be forgotten. Without the promise, a lower proposal can replace it.",
       run: restarts("accept"),
@@ -47,6 +49,11 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "writes at most once per step",
       points: 1,
+      needs: [
+        "persists its whole state when it promises",
+        "sends no reply before",
+        "writes nothing when it repeats a reply",
+      ],
       hint: 2,
       why: "A synchronous write takes most of the time of a step, and one write covers all of the step's messages.",
       run: writes("once"),
@@ -54,6 +61,11 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "writes nothing when it refuses",
       points: 1,
+      needs: [
+        "persists its whole state when it promises",
+        "sends no reply before",
+        "writes nothing when it repeats a reply",
+      ],
       hint: 3,
       why: "A refusal changes nothing. If it cost a write, late proposers would slow down the current one.",
       run: writes("refusal"),
@@ -67,14 +79,14 @@ export const exercise = exerciseWithPort(port, {
     },
     {
       name: "a single acceptor never chooses two values, however often it crashes",
-      points: 2,
+      points: 0,
       isRun: true,
       why: "With one acceptor, its disk is the only record of what has been promised and chosen.",
       run: agreementOfOne,
     },
     {
       name: "three acceptors never choose two values, whenever they crash",
-      points: 2,
+      points: 0,
       isRun: true,
       why: "Two majorities may have only one acceptor in common, so agreement can depend on what that acceptor remembers.",
       run: agreementOfThree,

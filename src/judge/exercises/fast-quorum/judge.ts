@@ -20,10 +20,12 @@ export const exercise = exerciseWithPort(port, {
       ]),
     ),
   },
+  points: 13,
   cases: [
     {
       name: "any two fast quorums and a phase-1 quorum have a member in common",
       points: 2,
+      needs: ["fast quorums are no larger than needed"],
       hint: 2,
       why: "Otherwise the replies in phase 1 can fit two different values, and the coordinator cannot tell which of them was chosen.",
       run: smallestFast("unsafe"),
@@ -31,6 +33,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "fast quorums are no larger than needed",
       points: 1,
+      needs: ["any two fast quorums"],
       hint: 2,
       why: "A fast round waits for the slowest member of its quorum. The more acceptors phase 1 asks, the fewer a fast round needs.",
       run: smallestFast("smallest"),
@@ -38,6 +41,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "recognises unsafe sizes",
       points: 2,
+      needs: ["recognises safe sizes"],
       hint: 1,
       why: "Phase 1 has to reveal whatever an earlier round has chosen, whether that round was classic or fast.",
       run: verdicts("unsafe"),
@@ -45,6 +49,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "recognises safe sizes",
       points: 1,
+      needs: ["recognises unsafe sizes"],
       hint: 1,
       why: "Only the two intersections in the contract are needed. Any further demand rules out smaller quorums that are safe.",
       run: verdicts("safe"),
@@ -52,6 +57,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "finds a classic quorum that is disjoint from a phase-1 quorum",
       points: 1,
+      needs: ["finds a fast quorum", "finds two fast quorums"],
       hint: 3,
       why: "A coordinator that asks this phase-1 quorum never hears what the classic quorum has chosen, and may propose something else.",
       run: lists("classic"),
@@ -73,13 +79,14 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "returns null if all quorums intersect as required",
       points: 1,
+      needs: ["finds a fast quorum", "finds two fast quorums"],
       hint: 3,
       why: "A false alarm rules out a safe system. Only the two intersections in the contract are needed.",
       run: lists("no gap"),
     },
     {
       name: "three acceptors with your fast quorums choose a value, and never two",
-      points: 2,
+      points: 0,
       isRun: true,
       why: "A fast round must be able to choose a value, and the classic round after it must never choose another one.",
       run: allOf(threeAcceptors(2), threeAcceptors(3)),

@@ -7,6 +7,7 @@ import { withPlayableRun } from "../../core/playable.ts";
 import { plan } from "../../core/shapes.ts";
 import { fastModel } from "../../core/run-names.ts";
 import { mutants } from "./mutants.ts";
+import { picksTheChosen } from "./plain.ts";
 import { fastQuorums, port, sources, type FastQuorumSpec, type FastRecoveryCalls } from "./port.ts";
 import { recovery } from "./recovery.ts";
 import { bySize } from "./situations.ts";
@@ -38,10 +39,12 @@ export const exercise = exerciseWithPort(port, {
     ]),
   },
   sources,
+  points: 18,
   cases: [
     {
       name: "allows for the votes of acceptors that have not answered",
       points: 2,
+      needs: ["rules out a value", "tests a value against"],
       hint: 1,
       why: "A learner may have counted votes that the coordinator never hears of, so a value that could have a fast quorum has to be treated as chosen.",
       run: recovery("silent acceptors"),
@@ -49,6 +52,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "rules out a value that can no longer reach a fast quorum",
       points: 2,
+      needs: ["allows for the votes", "tests a value against"],
       hint: 1,
       why: "An acceptor that has answered will never vote in that round again. Unless its answer counts against the other values, several of them seem possible, and the coordinator cannot tell which one to protect.",
       run: recovery("other votes"),
@@ -63,6 +67,11 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "is free if no acceptor reports a vote",
       points: 1,
+      needs: [
+        "picks the value that may have been chosen after",
+        "picks the value that may have been chosen even",
+        "picks the value that all but one",
+      ],
       hint: 3,
       why: "Nothing can have been chosen, and the reports contain no value, so the coordinator takes one from a proposer.",
       run: recovery("no votes"),
@@ -84,6 +93,11 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "picks the only value of the highest round, however few votes it has",
       points: 2,
+      needs: [
+        "picks the value that may have been chosen after",
+        "picks the value that may have been chosen even",
+        "picks the value that all but one",
+      ],
       hint: 3,
       why: "The value may have been chosen in that round, or its coordinator may have proposed it because it was chosen in an earlier one. The test says nothing about earlier rounds.",
       run: recovery("single value"),
@@ -91,6 +105,11 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "considers only the votes of the highest round",
       points: 2,
+      needs: [
+        "picks the value that may have been chosen after",
+        "picks the value that may have been chosen even",
+        "picks the value that all but one",
+      ],
       hint: 3,
       why: "The coordinator of the highest round has already allowed for everything that could be chosen before it, so older votes must not change the pick.",
       run: recovery("highest round"),
@@ -98,23 +117,35 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "never picks a value that nobody has proposed",
       points: 1,
+      needs: [
+        "picks the value that may have been chosen after",
+        "picks the value that may have been chosen even",
+        "picks the value that all but one",
+      ],
       hint: 3,
       why: "If no value may have been chosen, every value is safe, but consensus may only choose one that was proposed.",
       run: recovery("proposed value"),
     },
     {
       name: "never lets two values be chosen when some acceptors have not answered",
-      points: 2,
+      points: 0,
       isRun: true,
       why: "This is what the rule is for: whatever the silent acceptors have voted for, a later round must not choose a second value.",
       run: withPlayableRun(recovery("agreement, some silent"), everyRun(bySize(nodes(3), 2, 2, 3))),
     },
     {
       name: "never lets two values be chosen when all acceptors have answered",
-      points: 2,
+      points: 0,
       isRun: true,
       why: "A learner may already have counted a quorum among the very votes that the coordinator sees.",
       run: withPlayableRun(recovery("agreement, all heard"), everyRun(bySize(nodes(3), 3, 1, 2))),
+    },
+    {
+      name: "picks the value that all but one of the acceptors have voted for",
+      points: 2,
+      hint: 3,
+      why: "This is recovery in its plainest case. Every acceptor has answered, and that value has a fast quorum, so it is chosen.",
+      run: picksTheChosen,
     },
   ],
   mutants,

@@ -21,10 +21,12 @@ export const exercise = exerciseWithPort(port, {
     tolerates: number(),
     cheapest: nullable(object({ phase1: number(), phase2: number() })),
   },
+  points: 20,
   cases: [
     {
       name: "recognises unsafe sizes",
       points: 2,
+      needs: ["recognises safe sizes, whether"],
       hint: 1,
       why: "A new leader that asks one of these quorums never hears what the other has chosen, and may propose something else.",
       run: verdicts("unsafe"),
@@ -32,6 +34,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "recognises safe sizes, whether or not they are majorities",
       points: 1,
+      needs: ["recognises unsafe sizes"],
       hint: 1,
       why: "Only quorums of different phases have to intersect: among 227 acceptors, 28 are enough in phase 2 if phase 1 asks 200.",
       run: verdicts("safe"),
@@ -53,6 +56,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "returns null if each phase-1 quorum intersects each phase-2 quorum",
       points: 1,
+      needs: ["finds a phase-1 and a phase-2"],
       hint: inQuorums,
       why: "A false alarm rules out a safe system. All that Paxos needs is that each phase-1 quorum intersects each phase-2 quorum.",
       run: gaps("no gap"),
@@ -88,20 +92,21 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "returns null if no sizes reach the target",
       points: 1,
+      needs: ["finds the sizes with the smallest"],
       hint: 3,
       why: "If you promise more fault tolerance than safe quorums can give, the users find out during the worst outage.",
       run: targets("infeasible"),
     },
     {
       name: "three acceptors with your sizes choose a value, and never two",
-      points: 2,
+      points: 0,
       isRun: true,
       why: "Whatever the size of phase 1, Paxos must be able to choose a value, and must never choose a second one.",
       run: allOf(threeAcceptors(1), threeAcceptors(3)),
     },
     {
       name: "four acceptors in your grid choose a value, and never two",
-      points: 2,
+      points: 0,
       isRun: true,
       why: "In a grid, two of the four acceptors are enough for each phase, although they are not a majority.",
       run: fourAcceptors,

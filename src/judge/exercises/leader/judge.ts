@@ -5,7 +5,7 @@ import { ballotOf } from "../../../course/scenarios/learner-functions.ts";
 import { slot, slotProposal, value } from "../../core/shapes.ts";
 import { exerciseWithPort } from "../../core/exercise.ts";
 import { allOf, ifSuspect } from "../../core/generated.ts";
-import { proposing } from "./proposing.ts";
+import { keepsReported, proposing } from "./proposing.ts";
 import { everyRun } from "./model.ts";
 import { askingWrongly, choosingWrongly, planningWrongly } from "./mutants.ts";
 import { asking, reporting } from "./phase-one.ts";
@@ -50,6 +50,7 @@ export const exercise = exerciseWithPort(port, {
     firstSlotToPrepare: (source, state) => `firstSlotToPrepare(${source(declared(state))})`,
     reports: (source, state, from) => `reports(${source(declared(state))}, ${from})`,
   },
+  points: 12,
   cases: [
     {
       name: "asks from the first slot that it has not applied",
@@ -68,6 +69,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "proposes its clients' commands when nothing is reported",
       points: 1,
+      needs: ["puts its clients' commands", "fills every gap with a no-op", "keeps a value that every"],
       hint: 2,
       why: "If a quorum has accepted nothing, no value can have been chosen, so each waiting command gets the next slot.",
       run: proposing("own commands"),
@@ -103,16 +105,24 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "proposes from slot `from` on, and ignores earlier slots",
       points: 1,
+      needs: ["puts its clients' commands", "fills every gap with a no-op", "keeps a value that every"],
       hint: 2,
       why: "The value at index i is proposed in slot `from + i`, wherever in the log that is.",
       run: proposing("from"),
     },
     {
       name: "a change of leader never chooses two values in one slot",
-      points: 2,
+      points: 0,
       isRun: true,
       why: "Replicas that learn different values for a slot execute different commands, and their states diverge for good.",
       run: allOf(ifSuspect(everyRun), proposing("agreement"), asking("agreement"), reporting("agreement")),
+    },
+    {
+      name: "keeps a value that every promise reports in its slot",
+      points: 2,
+      hint: 1,
+      why: "This is the value-selection rule in its plainest case. A value that a quorum has accepted is chosen, and no other may take its slot.",
+      run: keepsReported,
     },
   ],
   mutants: [...planningWrongly, ...choosingWrongly, ...askingWrongly],

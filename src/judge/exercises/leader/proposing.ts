@@ -4,10 +4,10 @@
  */
 import { sameData } from "../../../protocols/core/index.ts";
 import type { Slot } from "../../../protocols/multi-paxos/index.ts";
-import { generated } from "../../core/generated.ts";
+import { generated, plainCase } from "../../core/generated.ts";
 import { literal } from "../../core/literal.ts";
 import { testSimplest } from "../../core/simplest.ts";
-import { slotLabels, type SlotLabels } from "../../core/slots.ts";
+import { batchOf, slotLabels, valueText, type SlotLabels } from "../../core/slots.ts";
 import { reference } from "./mutants.ts";
 import type { LeaderModule } from "./port.ts";
 import {
@@ -74,4 +74,19 @@ export const proposing = generated<LeaderModule, TakeoverInput, SlotLabels>({
       module.valuesToPropose(takeover.promises, takeover.from, takeover.own),
     );
   },
+});
+
+/** It asks about the middle one of three slots, so that a slip at either end of the log passes. */
+export const keepsReported = plainCase<LeaderModule>(["valuesToPropose"], (module, trial, random) => {
+  const [from, ballot] = [random.integer(2, 6), { round: random.integer(2, 8), node: 1 }];
+  const votes = [0, 1, 2].map((client) => ({
+    slot: from + client,
+    ballot,
+    value: batchOf({ client, sequence: 1, command: `pay ${random.integer(10, 99)}` }),
+  }));
+  const [proposed, { slot, value }] = [module.valuesToPropose([votes, votes], from, [])[1], votes[1]!];
+  trial.check("plain", sameData(proposed, value), () => ({
+    sentence: `Both promises report ${valueText(value)} in slot ${slot}, and the leader proposes ${valueText(proposed)} there.`,
+    expected: `${valueText(value)} at index 1`,
+  }));
 });

@@ -48,10 +48,12 @@ export const exercise = exerciseWithPort(port, {
     leaseUntil: (source, answers, quorums, terms) =>
       `leaseUntil(${source(answers)}, ${quorumsSource(quorums)}, ${source(terms)})`,
   },
+  points: 17,
   cases: [
     {
       name: "refuses other candidates while it leads, or until its timeout expires",
       points: 1,
+      needs: ["may promise to its own"],
       hint: { none: "The contract states the rule." },
       why: "The lease rests on these refusals: the leader serves reads alone because it knows that no rival can collect a quorum of promises.",
       run: refusals("refuses"),
@@ -59,6 +61,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "may promise to its own leader, and to anybody once its timeout has expired",
       points: 1,
+      needs: ["refuses other candidates while"],
       hint: { none: "The contract states the rule." },
       why: "A refusal that protects no lease only delays the next election, or prevents it altogether.",
       run: refusals("promises"),
@@ -66,6 +69,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "counts the lease from when the heartbeat was sent",
       points: 1,
+      needs: ["holds the lease while", "uses the given quorums"],
       hint: 1,
       why: "The heartbeat may have arrived at once and the reply taken all the time, in which case the follower's timeout started when the heartbeat was sent.",
       run: start,
@@ -73,6 +77,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "keeps the lease safe when the leader's clock is slow and a follower's is fast",
       points: 2,
+      needs: ["makes the lease as long"],
       hint: 1,
       why: "A fast follower's timeout expires after timeout / (1 + ε) of real time, and a slow leader's clock shows only 1 − ε of that.",
       run: lengths("safe length"),
@@ -80,6 +85,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "makes the lease as long as is safe, in whole microseconds",
       points: 1,
+      needs: ["keeps the lease safe"],
       hint: 1,
       why: "A lease that is shorter than necessary lapses more often between heartbeats, and reads have to wait for the next one.",
       run: lengths("full length"),
@@ -101,6 +107,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "serves reads locally during its lease",
       points: 1,
+      needs: ["serves no read without a valid lease", "serves no read before its replica is up to date"],
       hint: 3,
       why: "This is the purpose of the lease: a read is answered at once, without a message to any other node.",
       run: serving("serves"),
@@ -108,6 +115,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "serves no read without a valid lease",
       points: 2,
+      needs: ["serves reads locally during its lease"],
       hint: 3,
       why: "Only a valid lease assures a node that no other leader is getting writes chosen without it.",
       run: serving("lease"),
@@ -115,13 +123,14 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "serves no read before its replica is up to date",
       points: 2,
+      needs: ["serves reads locally during its lease"],
       hint: 3,
       why: "A lease keeps other leaders out from now on, but says nothing about the writes that earlier leaders have already acknowledged.",
       run: serving("up to date"),
     },
     {
       name: "serves no stale read during a partition, with the worst clock drift",
-      points: 3,
+      points: 0,
       isRun: true,
       why: "While a leader is partitioned, the others elect a new one and go on writing. By then the old leader must have stopped serving reads.",
       run: allOf(takeoverRuns(60), ifSuspect(takeoverRuns(1_200))),

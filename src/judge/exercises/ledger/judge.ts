@@ -18,6 +18,7 @@ export const exercise = exerciseOfFunctions<LedgerModule>("ledger", {
     finish: ownState<object>(),
     decide: nullable(picklist(["commit", "abort"])),
   },
+  points: 25,
   cases: [
     {
       name: "votes yes on an order that its accounts can pay, and no on one that they cannot",
@@ -29,6 +30,7 @@ export const exercise = exerciseOfFunctions<LedgerModule>("ledger", {
     {
       name: "applies a transfer when it commits, and not before",
       points: 1,
+      needs: ["votes yes on an order", "never promises the same money to two transfers", "does not count on"],
       hint: 1,
       why: "A balance counts the committed transfers only, because a prepared transfer may still abort.",
       run: histories("commits"),
@@ -36,6 +38,7 @@ export const exercise = exerciseOfFunctions<LedgerModule>("ledger", {
     {
       name: "applies nothing of an aborted transfer, and releases its reservation",
       points: 2,
+      needs: ["votes yes on an order", "never promises the same money to two transfers", "does not count on"],
       hint: 1,
       why: "An aborted transfer must leave the accounts as if it had never been prepared.",
       run: histories("aborts"),
@@ -57,6 +60,7 @@ export const exercise = exerciseOfFunctions<LedgerModule>("ledger", {
     {
       name: "repeats its yes vote when a prepare is duplicated",
       points: 2,
+      needs: ["votes yes on an order", "never promises the same money to two transfers", "does not count on"],
       hint: 1,
       why: "The coordinator sends the prepare again if the vote is lost. A different answer would abort a transfer that the branch has already promised to carry out.",
       run: histories("duplicate prepare"),
@@ -64,6 +68,7 @@ export const exercise = exerciseOfFunctions<LedgerModule>("ledger", {
     {
       name: "applies a transfer once, however often its messages arrive",
       points: 2,
+      needs: ["votes yes on an order", "never promises the same money to two transfers", "does not count on"],
       hint: 3,
       why: "The coordinator repeats an outcome until it is acknowledged, and an old prepare can arrive after it.",
       run: histories("applies once"),
@@ -71,6 +76,7 @@ export const exercise = exerciseOfFunctions<LedgerModule>("ledger", {
     {
       name: "reserves nothing for a transfer that has already aborted",
       points: 2,
+      needs: ["votes yes on an order", "never promises the same money to two transfers", "does not count on"],
       hint: 3,
       why: "An abort can overtake its prepare. No second abort will follow, so the reservation would never be released.",
       run: histories("late prepare"),
@@ -78,6 +84,7 @@ export const exercise = exerciseOfFunctions<LedgerModule>("ledger", {
     {
       name: "commits when all branches have voted yes, even after the timeout",
       points: 1,
+      needs: ["waits for a missing", "never changes a decision"],
       hint: inContract,
       why: "Every branch has promised to do its part, so there is no reason to wait or to abort.",
       run: singleDecisions("commits"),
@@ -85,6 +92,7 @@ export const exercise = exerciseOfFunctions<LedgerModule>("ledger", {
     {
       name: "aborts as soon as one branch votes no",
       points: 2,
+      needs: ["waits for a missing", "never changes a decision"],
       hint: inContract,
       why: "Two-phase commit needs a unanimous vote, so a single no settles the outcome. Until they hear it, the other branches keep their money reserved.",
       run: singleDecisions("aborts"),
@@ -105,7 +113,7 @@ export const exercise = exerciseOfFunctions<LedgerModule>("ledger", {
     },
     {
       name: "never loses or creates money, and never overdraws an account",
-      points: 3,
+      points: 0,
       isRun: true,
       why: "This is what all the rules are for: a transfer happens in full at every branch, or at none.",
       run: allOf(histories("money"), atomicity("atomic")),

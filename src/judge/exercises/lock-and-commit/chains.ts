@@ -1,7 +1,7 @@
 /** The three-chain rule (Yin and others, *HotStuff*, section 5), on single chains. */
 import * as fc from "fast-check";
 import type { Certified, CertifiedChain, ChainChoices } from "../../../course/scenarios/index.ts";
-import { generated } from "../../core/generated.ts";
+import { generated, plainCase } from "../../core/generated.ts";
 import { reference } from "./mutants.ts";
 
 interface Shape {
@@ -60,4 +60,16 @@ export const chains = generated<ChainChoices, Shape, readonly number[]>({
         }),
     }));
   },
+});
+
+export const executesFirstOfThree = plainCase<ChainChoices>(["commits"], (module, trial, random) => {
+  const view = random.integer(2, 6);
+  for (const b0 of [{ view }, null]) {
+    const chain = { b2: { view: view + 2 }, b1: { view: view + 1 }, b0 };
+    const got = module.commits(chain);
+    trial.check("plain", got?.view === b0?.view, () => ({
+      sentence: `${chainText(chain)} The replica executes ${blockText(got)}.`,
+      expected: answerText(b0),
+    }));
+  }
 });

@@ -21,10 +21,12 @@ export const exercise = exerciseWithPort(port, {
     afterGrants: object({ lock, tokens: array(whole) }),
   },
   sources,
+  points: 17,
   cases: [
     {
       name: "grants the lock when it is free or has been released",
       points: 1,
+      needs: ["has one holder at a time", "grants strictly increasing tokens"],
       hint: 1,
       why: "A lock that is not granted when it should be free blocks every client that needs it.",
       run: lockHistories("grants"),
@@ -53,6 +55,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "frees the lock when the holder's lease expires, and only then",
       points: 1,
+      needs: ["has one holder at a time", "grants strictly increasing tokens"],
       hint: { none: "The contract states the rule." },
       why: "A holder whose lease is still valid is not told that it has lost the lock, and goes on using it.",
       run: lockHistories("expiry"),
@@ -60,6 +63,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "serves every request whose token is not stale",
       points: 2,
+      needs: ["refuses a write with a stale token", "is not changed by a request with a stale token"],
       hint: 3,
       why: "A holder reads, computes and writes, perhaps several times with the same token, and relies on each request taking effect.",
       run: pageHistories("serves"),
@@ -80,7 +84,7 @@ export const exercise = exerciseWithPort(port, {
     },
     {
       name: "loses no payment, however long a holder pauses",
-      points: 3,
+      points: 0,
       isRun: true,
       why: "This is what fencing is for: a client can lose the lock without noticing, and the balance must still reflect every accepted payment.",
       run: allOf(payments(60), ifSuspect(allOf(payments(600), paymentsWithGivenTokens))),

@@ -300,6 +300,5 @@ export const quorums = generated<PbftBackupModule, Input, readonly Batch[]>({
     const rule = hasCommits ? (isPrepared ? "committed" : "not prepared") : "too few commits";
     // A wrong `isPrepared` should not cost the checks of its caller as well.
     if (isCorrect) ask("isCommittedLocal", rule, isPrepared && hasCommits);
-    else trial.covers(rule);
   },
 });

@@ -4,6 +4,8 @@
  * Invariant: a stage fails only with a run that the judge has replayed itself, or with a fault that says why it has no such run.
  * The search runs beside the solution, so what it finds is only an accusation. A solution that tampers with the search can
  * therefore hide nothing that the stage's scenarios show.
+ *
+ * A stage's scenarios share its points, also after an earlier stage has failed. Its search counts only towards the last quarter.
  */
 import * as v from "valibot";
 import {
@@ -35,6 +37,7 @@ import {
 } from "./port.ts";
 import { RemoteServer } from "./remote-server.ts";
 import { replayRemotely } from "./replay.ts";
+import { Scenarios } from "./scenarios.ts";
 
 const callResult = v.union([
   v.strictObject({ json: v.string() }),
@@ -53,13 +56,21 @@ const answers: AnswersOf<ProjectCalls> = {
 
 export function projectExercise(slug: string): Exercise<ProjectModule, ProjectCalls> {
   const project = projectNamed(slug);
+  const played = new WeakMap<Judging, Scenarios>();
+  const scenariosIn = (calls: ProjectCalls, judging: Judging): Scenarios =>
+    played.get(judging) ?? played.set(judging, new Scenarios(project, calls, judging)).get(judging)!;
   const checkOf = (stage: Stage): Case<ProjectCalls> => ({
     name: stage.name,
-    points: stage.points,
+    points: stage.scenarios.length === 0 ? 0 : stage.points,
     why: stage.why,
     // The task of a project has one hint for each stage.
     hint: project.stages.indexOf(stage) + 1,
-    run: (calls, _, judging) => new StageJudge(project, stage, calls, judging).run(),
+    run: (calls, _, judging) =>
+      new StageJudge(project, stage, calls, judging).run(scenariosIn(calls, judging)),
+    ...(stage.isBonus !== true &&
+      stage.scenarios.length > 0 && {
+        credit: (calls: ProjectCalls, judging: Judging) => scenariosIn(calls, judging).creditOf(stage),
+      }),
   });
   const bonus = project.stages.find(({ isBonus }) => isBonus === true);
   return {
@@ -67,6 +78,7 @@ export function projectExercise(slug: string): Exercise<ProjectModule, ProjectCa
     port: projectPort(slug),
     answers,
     isStaged: true,
+    points: project.stages.reduce((sum, { points }) => sum + points, 0),
     cases: project.stages.filter((stage) => stage !== bonus).map(checkOf),
     ...(bonus && { bonus: checkOf(bonus) }),
     mutants: [],
@@ -110,7 +122,7 @@ class StageJudge {
     this.#start = { stage: project.stages.indexOf(stage), seed, effort, isControl: false };
   }
 
-  run(): Finding | null {
+  run(played: Scenarios): Finding | null {
     const { name, scenarios, isMostlySearch = false } = this.#stage;
     if (this.#start.stage === 0) this.#previewSavedFailures();
     const saved = this.#savedFailure(name);
@@ -120,7 +132,7 @@ class StageJudge {
     const scenarioShare = scenarios.length === 0 || isMostlySearch ? 0 : 0.8;
     for (const [index, scenario] of scenarios.entries()) {
       this.#report((scenarioShare * index) / scenarios.length);
-      const explain = this.#replay(scenario);
+      const explain = played.replay(scenario);
       if (explain !== null) return this.#shrunk() ?? explain();
     }
     const { schedule, coverage } = this.#searchOrLocate(scenarioShare);
@@ -131,7 +143,7 @@ class StageJudge {
     return covered === "" ? null : { sentence: oneLine(covered, 1_000), costs: "nothing" };
   }
 
-  /** Tells the student at once whether an edit has helped. The stages still run in order, because they decide the points. */
+  /** Tells the student at once whether an edit has helped. The stages still run in order, because the first that fails is the one to fix. */
   #previewSavedFailures(): void {
     for (const { name } of this.#project.stages) {
       const saved = this.#savedFailure(name);
@@ -229,7 +241,7 @@ class StageJudge {
   }
 }
 
-/** A fault that costs this stage and the later ones, but not those that the solution has passed. */
+/** A fault that fails this stage, but leaves the points of the scenarios. */
 const unreliable = (what: string): Misbehaviour =>
   new Misbehaviour(
     "answers the wrong shape",

@@ -7,6 +7,7 @@ import { withPlayableRun } from "../../core/playable.ts";
 import { withOneBallotEach, withSeveralBallotsEach } from "./every-run.ts";
 import { commonMutants } from "./mutants/common.ts";
 import { publishedMutants } from "./mutants/published.ts";
+import { adoptsFromAll, proposesAfterAll } from "./plain.ts";
 import { port, sources, type ProposerModule } from "./port.ts";
 import { manyRuns, runs } from "./runs.ts";
 
@@ -27,31 +28,33 @@ export const exercise = exerciseWithPort(port, {
     onRetry: proposerTransition,
     onLearned: proposerTransition,
   },
+  points: 30,
   cases: [
     {
       name: "uses only ballots that carry its own id",
       points: 2,
+      needs: ["never reuses a ballot"],
       hint: 1,
       why: "This is the unique-ballot rule. If two proposers can use the same ballot, that ballot can carry two different values.",
       run: runs("ballot"),
     },
     {
       name: "sends its prepare to every acceptor",
-      points: 1,
+      points: 0,
       hint: { none: "The stub already does this." },
       why: "The proposer cannot know which acceptors are reachable, and one that is not asked cannot be part of its quorum.",
       run: runs("prepare"),
     },
     {
       name: "persists its ballot before it sends the prepare",
-      points: 2,
+      points: 0,
       hint: 1,
       why: "A proposer that forgets a ballot in a crash may use it again, for a different value.",
       run: runs("persist"),
     },
     {
       name: "keeps a timeout running while it waits for replies",
-      points: 1,
+      points: 0,
       hint: { none: "The stub already does this." },
       why: "Messages can be lost. Without the timer that the retry policy prescribes, the proposer may wait forever or interrupt itself.",
       run: runs("timer"),
@@ -66,6 +69,11 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "sends no accept before a phase-1 quorum has promised",
       points: 1,
+      needs: [
+        "sends its accept to every",
+        "proposes the value of the highest-numbered",
+        "has sent its accept",
+      ],
       hint: 2,
       why: "This is the value-selection rule. The acceptors that have not answered may already have chosen a value, and the proposer would not know it.",
       run: runs("quorum"),
@@ -73,6 +81,11 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "counts acceptors, not messages",
       points: 1,
+      needs: [
+        "sends its accept to every",
+        "proposes the value of the highest-numbered",
+        "has sent its accept",
+      ],
       hint: 2,
       why: "This is the value-selection rule. The network can duplicate a promise, and a duplicate says nothing about the other acceptors.",
       run: runs("duplicate promise"),
@@ -80,6 +93,11 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "counts only promises for its current ballot",
       points: 2,
+      needs: [
+        "sends its accept to every",
+        "proposes the value of the highest-numbered",
+        "has sent its accept",
+      ],
       hint: 2,
       why: "This is the value-selection rule. An acceptor that promised an earlier ballot may have accepted another proposal since then.",
       run: runs("stale promise"),
@@ -87,6 +105,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "sends its accept to every acceptor once, with its own value if none is reported",
       points: 2,
+      needs: ["has sent its accept"],
       hint: 3,
       why: "Phase 2 is a single request for the promised ballot. It goes to every acceptor, because those that promised may be unreachable by now.",
       run: runs("accept"),
@@ -100,7 +119,7 @@ export const exercise = exerciseWithPort(port, {
     },
     {
       name: "abandons a refused ballot and backs off, in either phase",
-      points: 2,
+      points: 0,
       hint: 4,
       why: "Another proposer has a higher ballot. Backing off gives it time to finish, instead of starting a duel.",
       run: runs("nack"),
@@ -114,34 +133,48 @@ export const exercise = exerciseWithPort(port, {
     },
     {
       name: "carries on after a late nack for an earlier ballot",
-      points: 2,
+      points: 0,
       hint: 4,
       why: "A nack can arrive long after its ballot was abandoned, and says nothing about whether the current ballot will succeed.",
       run: runs("late nack"),
     },
     {
       name: "works on one task at a time, and stops when a value is learned",
-      points: 1,
+      points: 0,
       hint: { none: "The stub already does this." },
       why: "A second task would displace the first, and ballots after the decision only make work for the acceptors.",
       run: runs("task"),
     },
     {
       name: "never lets two values be chosen when it competes with other proposers",
-      points: 3,
+      points: 0,
       isRun: true,
       why: "This is what the rules of both phases are for: once a value is chosen, every later proposal must have the same value.",
       run: withPlayableRun(allOf(runs("agreement"), ifSuspect(manyRuns("agreement"))), ...withOneBallotEach),
     },
     {
       name: "never lets two values be chosen after a restart, or when replies to earlier ballots arrive",
-      points: 2,
+      points: 0,
       isRun: true,
       why: "Agreement has to hold however long messages are delayed, and whenever a proposer crashes.",
       run: withPlayableRun(
         allOf(runs("agreement across ballots"), ifSuspect(manyRuns("agreement across ballots"))),
         ...withSeveralBallotsEach,
       ),
+    },
+    {
+      name: "has sent its accept when all acceptors have promised, but not after one promise",
+      points: 2,
+      hint: 2,
+      why: "This is phase 1 in its plainest case: one ballot, and no message lost or repeated.",
+      run: proposesAfterAll,
+    },
+    {
+      name: "adopts a value that every promise reports",
+      points: 2,
+      hint: 3,
+      why: "This is the value-selection rule in its plainest case. A value that a quorum has accepted is chosen, and no other may be proposed.",
+      run: adoptsFromAll,
     },
   ],
   mutants: [...commonMutants, ...publishedMutants],

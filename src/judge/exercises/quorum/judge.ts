@@ -58,10 +58,12 @@ export const exercise = exerciseWithPort(port, {
     mustMeet: boolean(),
     findDisjoint: nullable(object({ phase1: nodeIds, phase2: nodeIds })),
   },
+  points: 14,
   cases: [
     {
       name: "any two majorities intersect",
       points: 2,
+      needs: ["a majority is no larger than needed"],
       hint: 1,
       why: "If two quorums can be disjoint, one of them can choose the drains while the other chooses the pumps.",
       run: majorities("intersect"),
@@ -69,6 +71,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "a majority is no larger than needed",
       points: 1,
+      needs: ["any two majorities intersect"],
       hint: 1,
       why: "Each vote that a proposer waits for without need is one crash fewer that the system survives.",
       run: majorities("smallest"),
@@ -76,6 +79,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "the tolerated crashes leave a majority",
       points: 2,
+      needs: ["tolerates as many crashes as possible"],
       hint: 1,
       why: "Once the remaining nodes are not a majority, no value can be chosen. Four nodes tolerate one crash, just as three do.",
       run: crashes("not too many"),
@@ -83,6 +87,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "tolerates as many crashes as possible",
       points: 1,
+      needs: ["the tolerated crashes leave a majority"],
       hint: 1,
       why: "If you underestimate how many crashes a cluster survives, you pay for machines that you do not need.",
       run: crashes("not too few"),
@@ -90,6 +95,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "recognises sizes whose quorums can be disjoint",
       points: 2,
+      needs: ["recognises sizes whose quorums always intersect"],
       hint: 2,
       why: "Two proposers could each succeed with one of these quorums, and neither would hear of the other.",
       run: sizes("unsafe"),
@@ -97,6 +103,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "recognises sizes whose quorums always intersect",
       points: 1,
+      needs: ["recognises sizes whose quorums can be disjoint"],
       hint: 2,
       why: "Only the sum of the two sizes matters: among 227 acceptors, any 28 of them intersect any 200.",
       run: sizes("safe"),
@@ -111,13 +118,14 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "returns null if there is no disjoint pair",
       points: 1,
+      needs: ["finds two disjoint quorums"],
       hint: 3,
       why: "A false alarm rules out a safe system. All that Paxos needs is that each phase-1 quorum intersects each phase-2 quorum.",
       run: lists("no gap"),
     },
     {
       name: "four acceptors with your majorities choose a value, and never two",
-      points: 2,
+      points: 0,
       isRun: true,
       why: "This is what quorums are for: Paxos must be able to choose a value, and must never choose a second one.",
       run: protocolRun((module) => {

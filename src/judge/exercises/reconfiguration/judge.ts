@@ -21,6 +21,7 @@ export const exercise = exerciseWithPort(port, {
     mayPropose: boolean(),
   },
   sources,
+  points: 15,
   cases: [
     {
       name: "puts a new configuration in force one window after it was chosen",
@@ -66,14 +67,14 @@ export const exercise = exerciseWithPort(port, {
     },
     {
       name: "chooses exactly one value per slot while a member is replaced",
-      points: 3,
+      points: 0,
       isRun: true,
       why: "When node 3 replaces node 2, a majority of the old members and a majority of the new ones can be disjoint, so only one of them may decide each slot.",
       run: oneReplacement,
     },
     {
       name: anyChanges,
-      points: 2,
+      points: 0,
       isRun: true,
       why: "Leaders that have applied different prefixes of the log know different configurations, and must still use intersecting quorums in every slot.",
       run: severalChanges,

@@ -40,17 +40,18 @@ export const exercise = exerciseWithPort(port, {
     onChosen: (source, before, chosen, value, service) =>
       `onChosen(${source(before)}, ${chosen}, ${source(value)}, ${service}Service)`,
   },
+  points: 14,
   cases: [
     {
       name: "executes the commands of a slot in order, and records their results",
-      points: 1,
+      points: 0,
       hint: 1,
       why: "Replicas stay identical only if each executes the same commands in the same order, and records the same sessions.",
       run: executions("executes"),
     },
     {
       name: "advances past a no-op or an empty batch",
-      points: 1,
+      points: 0,
       hint: { none: "The contract has it in one sentence." },
       why: "Such a slot fills a gap. It changes nothing except `next`, which has to advance for any later slot to be executed.",
       run: executions("no-op"),
@@ -72,6 +73,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "executes slots in log order, in whatever order they arrive",
       points: 2,
+      needs: ["executes the commands of a slot"],
       hint: 2,
       why: "Slots reach each replica in a different order, so each must execute exactly the slots before its first gap.",
       run: histories("order"),
@@ -79,6 +81,7 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "ignores a slot that arrives twice, and discards executed slots",
       points: 1,
+      needs: ["executes a command once", "answers each waiting client"],
       hint: 2,
       why: "The network can duplicate messages, and a second copy of a slot carries no new information.",
       run: allOf(histories("duplicates"), growth("bounded")),
@@ -100,13 +103,14 @@ export const exercise = exerciseWithPort(port, {
     {
       name: "does not answer a request that the session has passed",
       points: 1,
+      needs: ["answers a retried request from the session"],
       hint: 3,
       why: "The session holds the result of a later command, which is not what this request asked for.",
       run: histories("outdated"),
     },
     {
       name: "every state and every result is one that the log produces",
-      points: 2,
+      points: 0,
       isRun: true,
       why: "Agreeing on a log is useless unless every replica derives the same state and the same results from it.",
       run: allOf(executions("safety"), histories("safety")),

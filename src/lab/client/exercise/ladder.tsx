@@ -20,7 +20,7 @@ export function Ladder({ model }: ExerciseProps) {
   return (
     <ol class="ladder" aria-label="Stages">
       {rungs.map((rung) => (
-        <li key={rung.name} data-state={rung.state} class={rung.points === 0 ? "bonus" : undefined}>
+        <li key={rung.name} data-state={rung.state} class={rung.isBonus ? "bonus" : undefined}>
           <span class="sign" role="img" aria-label={`${rung.state}:`}>
             {rungSigns[rung.state]}
           </span>
@@ -36,5 +36,5 @@ export function Ladder({ model }: ExerciseProps) {
   );
 }
 
-const remarkOn = ({ points, note }: Rung): string =>
-  `${points === 0 ? "bonus" : formatCount(points, "point")}${note === null ? "" : ` · ${note}`}`;
+const remarkOn = ({ points, isBonus, note }: Rung): string =>
+  `${isBonus ? "bonus" : points === 0 ? "required" : formatCount(points, "point")}${note === null ? "" : ` · ${note}`}`;

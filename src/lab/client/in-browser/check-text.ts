@@ -1,6 +1,6 @@
 import {
   catalogued,
-  type OwnWorkRules,
+  type Scale,
   type PackedExercise,
   type SavedFailures,
 } from "../../../judge/core/index.ts";
@@ -20,7 +20,7 @@ export interface CheckTextOptions extends JudgingOptions {
   readonly longerSeed?: number | undefined;
   /** The bundled judge, for a custom exercise. */
   readonly packed?: PackedExercise | undefined;
-  readonly ownWork?: OwnWorkRules | undefined;
+  readonly scale?: Scale | undefined;
 }
 
 /** Judges the learner's solution. The failures of a project are saved in the browser's storage. */
@@ -58,7 +58,7 @@ async function checkText(
   text: string,
   start: () => Worker,
   savedFailures: SavedFailures,
-  { seed = 1, longerSeed, packed, ownWork, ...options }: CheckTextOptions,
+  { seed = 1, longerSeed, packed, scale, ...options }: CheckTextOptions,
 ): Promise<Judged> {
   const task = {
     slug,
@@ -67,7 +67,7 @@ async function checkText(
     longerSeed,
     withLines: true,
     savedFailures,
-    ownWork,
+    scale,
     ...(packed && { packed }),
   };
   return judgeInRunner(

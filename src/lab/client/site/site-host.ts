@@ -70,11 +70,12 @@ const exercises = {
       longerSeed,
       signal,
       packed,
-      ownWork: (await siteIndex()).exercises.find((one) => one.slug === slug)?.ownWork,
+      scale: (await siteIndex()).exercises.find((one) => one.slug === slug)?.scale,
     };
-    const checked = await computing(async () =>
-      checkOwnText(slug, text, () => startWorker("judge"), options),
-    );
+    const checked =
+      packed?.script === ""
+        ? ({ kind: "not judged", sentence: noChecks, printed: "" } as const)
+        : await computing(async () => checkOwnText(slug, text, () => startWorker("judge"), options));
     const isAttempt = checked.kind === "judged" && text !== (await stubOf(slug));
     const progress = await updateProgress(slug, (before) =>
       isAttempt ? afterAttempt(before, checked.verdict, new Date()) : before,
@@ -95,6 +96,9 @@ const exercises = {
 
   solutionLanguage: () => types.language(),
 } satisfies Partial<PageHost>;
+
+const noChecks =
+  "This exercise cannot be checked here, because its checks would give away the solution. Hand in your file to have it graded.";
 
 /** Fetches the judge of a custom exercise. Returns undefined for built-in exercises, whose judges are in the bundle. */
 async function packedExercise(slug: string): Promise<PackedExercise | undefined> {

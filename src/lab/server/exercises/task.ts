@@ -28,6 +28,6 @@ export async function readTask(slug: string): Promise<Task & Pick<Exercise, "hin
   return {
     ...parseTask(readme),
     ...(hinglish !== undefined && { hinglish: parseTask(hinglish) }),
-    ...(catalogued(slug).isProject && { stages: stagesOf(await loadExercise(slug)) }),
+    ...(catalogued(slug).isProject && { stages: stagesOf(await loadExercise(slug), catalogued(slug).scale) }),
   };
 }

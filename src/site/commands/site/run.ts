@@ -1,8 +1,8 @@
 import { resolve } from "node:path";
 import { LimitError } from "../../../platform/files/index.ts";
-import { formatCount } from "../../../text/index.ts";
+import { formatCount, formatList } from "../../../text/index.ts";
 import { planOf, SiteError, writeSite } from "../../index.ts";
-import { CliError } from "../../../platform/command/index.ts";
+import { CliError, courseFileOf } from "../../../platform/command/index.ts";
 import { siteExitCode } from "../exit-codes.ts";
 
 export interface SiteFlags {
@@ -14,7 +14,8 @@ export interface SiteFlags {
 }
 
 /** @throws CliError */
-export async function runSite({ out, base, source, notebooks, course }: SiteFlags): Promise<void> {
+export async function runSite({ out, base, source, notebooks, course: given }: SiteFlags): Promise<void> {
+  const course = courseFileOf(given);
   const loaded =
     course === undefined
       ? null
@@ -33,7 +34,11 @@ export async function runSite({ out, base, source, notebooks, course }: SiteFlag
     );
     if (written.hidden > 0)
       console.log(
-        `The solutions of ${formatCount(written.hidden, "exercise")} are hidden. Because the judge runs in the browser, the site's scripts still contain a minified correct program for each.`,
+        `The solutions of ${formatCount(written.hidden, "exercise")} are hidden. Because the judge runs in the browser, the site's scripts still contain a minified correct program for each of the package's own.`,
+      );
+    if (written.unchecked.length > 0)
+      console.log(
+        `The site offers no check for ${formatList(written.unchecked)}, because the checks would give away the solution (see docs/static-site.md).`,
       );
     if (!URL.canParse(base))
       console.log("For link previews and a sitemap, pass the full URL: --base https://example.org/paxos/");

@@ -36,9 +36,9 @@ const randomGraph: fc.Arbitrary<FairGraph> = fc.integer({ min: 1, max: 9 }).chai
   });
 });
 
-test("fairComponents agrees with brute force on 5,000 random graphs", () => {
+test("fairComponents agrees with brute force on 5,000 random graphs", async () => {
   let found = 0;
-  always(
+  await always(
     fc.property(randomGraph, (graph) => {
       const states = Array.from({ length: graph.size }, (_, state) => state);
       const parts = fairComponents(graph, states);

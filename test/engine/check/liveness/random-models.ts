@@ -74,9 +74,9 @@ const withQuestion: fc.Arbitrary<Model<Nonsense>> = fc
  *
  * @returns how many models there were with each verdict. Models that are too large for the reference are left out.
  */
-export function compareVerdicts(models: number): Readonly<Record<Verdict, number>> {
+export async function compareVerdicts(models: number): Promise<Readonly<Record<Verdict, number>>> {
   const seen: Record<Verdict, number> = { held: 0, violated: 0, "cut off": 0 };
-  always(
+  await always(
     fc.property(withQuestion, (model) => {
       if (!isWithin(model, initialOutcome(model).state)) return;
       const expected = naiveLiveness(model, model.eventually![0]!, { states: 25, conditions: 7 });
@@ -98,9 +98,9 @@ export function compareVerdicts(models: number): Readonly<Record<Verdict, number
  *
  * @returns how many models had a violation to compare.
  */
-export function compareNetworks(models: number): number {
+export async function compareNetworks(models: number): Promise<number> {
   let compared = 0;
-  always(
+  await always(
     fc.property(withQuestion, fc.boolean(), (drawn, crashesForever) => {
       const { fairness: _, within: __, protocol, ...rest } = drawn;
       const model: Model<Nonsense> = {

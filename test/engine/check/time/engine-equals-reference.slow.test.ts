@@ -61,9 +61,9 @@ function outcome(search: ReturnType<typeof explorer<Nonsense>>): Report<Nonsense
   return search.report();
 }
 
-test("on timed models, the checker matches the reference in verdict, state count and depth", () => {
+test("on timed models, the checker matches the reference in verdict, state count and depth", async () => {
   const seen = { held: 0, violated: 0, endless: 0 };
-  always(
+  await always(
     fc.property(timedModel, (model) => {
       if (!isWithin(model, initialOutcome(model).state)) return;
       const expected = outcome(naiveExplorer(model, { ...limits, states: 250 }));

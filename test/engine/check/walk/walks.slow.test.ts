@@ -40,8 +40,8 @@ describe("random walks", () => {
     expect(batch(model, 5)).not.toEqual(batch(model, 6));
   });
 
-  it("take only steps that the model allows, and report no false violations", () => {
-    always(
+  it("take only steps that the model allows, and report no false violations", async () => {
+    await always(
       fc.property(randomModel, (model) => {
         if (!isWithin(model, initialOutcome(model).state)) return;
         const { violation } = batch(model, 1, 3);

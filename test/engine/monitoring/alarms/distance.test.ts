@@ -24,7 +24,7 @@ it("distanceFromQuorum falls from 2 to -3 as five nodes with majority quorums fa
   expect([5, 4, 3, 2, 1, 0].map(distance)).toEqual([2, 1, 0, -1, -2, -3]);
 });
 
-it("distanceFromQuorum gives the same result from quorum sizes as from enumeration", () => {
+it("distanceFromQuorum gives the same result from quorum sizes as from enumeration", async () => {
   const systems = fc
     .tuple(fc.integer({ min: 1, max: 7 }), fc.nat(), fc.nat())
     .map(([count, first, second]) => {
@@ -32,7 +32,7 @@ it("distanceFromQuorum gives the same result from quorum sizes as from enumerati
       const phase2 = Math.min(count, count + 1 - phase1 + (second % count));
       return flexible(nodes(count), { phase1, phase2 });
     });
-  always(
+  await always(
     fc.property(systems, fc.array(fc.boolean(), { minLength: 7, maxLength: 7 }), (quorums, answers) => {
       const responsive = quorums.acceptors.filter((node) => answers[node]);
       expect(distanceFromQuorum(responsive, withoutSizes(quorums))).toEqual(

@@ -15,8 +15,8 @@ const durations = fc.array(
 
 const quantiles = { p50: 0.5, p90: 0.9, p99: 0.99, p999: 0.999, max: 1 } as const;
 
-it("distributionOf gives quantiles at most a thousandth above the exact ones", () => {
-  always(
+it("distributionOf gives quantiles at most a thousandth above the exact ones", async () => {
+  await always(
     fc.property(durations, (list) => {
       const sorted = list.toSorted((a, b) => a - b);
       const distribution = distributionOf(list);

@@ -124,8 +124,8 @@ it("measure reports one success, two failures and no leader for three competing 
   expect(messages.campaigns).toBeGreaterThanOrEqual(3);
 });
 
-it("a Meter that is read during a run ends with the same metrics as measure", () => {
-  always(
+it("a Meter that is read during a run ends with the same metrics as measure", async () => {
+  await always(
     fc.property(fc.integer(), fc.array(fc.double({ min: 0, max: 1, noNaN: true })), (seed, looks) => {
       const { trace } = duel(seed, unreliableNetwork);
       const meter = new Meter<SingleDecree<string>>(lens);

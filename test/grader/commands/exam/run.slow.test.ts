@@ -12,11 +12,10 @@ async function exam(...args: readonly string[]) {
   return { stderr, papers: papers!, key: key!, articles: papers!.match(/<article>.*?<\/article>/gs)! };
 }
 
-test("by default a paper has the five questions without `crash`, and the key one row for it", async () => {
+test("by default a paper has the four questions of the core, and the key one row for it", async () => {
   const { articles, key } = await exam("--papers", "1");
-  expect(articles[0].match(/<h2>/g)).toHaveLength(5);
-  expect(articles[0].match(/class="box/g)).toHaveLength(13);
-  expect(articles[0]).not.toContain("survive a crash");
+  expect(articles[0].match(/<h2>/g)).toHaveLength(4);
+  expect(key).toContain("--questions &quot;chosen,adopt,crash,takeover&quot; ");
   expect(key.match(/<tr><th>\d+<\/th>/g)).toHaveLength(1);
 });
 
@@ -26,7 +25,8 @@ test("`core` stands for four questions, to which others can be added", async () 
 });
 
 test("a seed draws the questions and answers that it drew in 0.4.0", async () => {
-  const { key } = await exam("--papers", "1", "--seed", "7");
+  const questions = "chosen,adopt,takeover,election,reading";
+  const { key } = await exam("--papers", "1", "--seed", "7", "--questions", questions);
   expect(key.match(/(?<=<td>).*?(?=<\/td>)/g)).toEqual([
     "(a) 5<br>(b) 7",
     "(a) D<br>(b) D<br>(c) F<br>(d) E, F, Z",

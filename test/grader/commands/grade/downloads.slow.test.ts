@@ -47,7 +47,8 @@ describe("in Moodle", () => {
   it("a later time for the same solution is flagged until it is confirmed, also in the first run", async () => {
     const { grade, said, points, submissions } = await oneHomework({
       ...(await first()),
-      "hw (1).zip": await zip({ [inMoodle]: wrong }),
+      "hw.zip": await zip({ [inMoodle]: right }),
+      "hw (1).zip": await zip({ [inMoodle]: right }),
       "hw (1).csv": aDayLate,
     });
     expect([await grade(), await grade()]).toEqual([5, 5]);

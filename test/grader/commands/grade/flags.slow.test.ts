@@ -9,8 +9,9 @@ import { oneHomework, right, stub } from "./one-homework.ts";
 import { solutionsOf040 } from "../../../released/solutions/index.ts";
 import { captureTerminal } from "./terminal.ts";
 
-const confirmed = (student: string, change = "points: 0") =>
-  `adjust: [{ student: ${student}, exercise: ballots, ${change}, because: reviewed }]`;
+/** The entry that the grader suggests, as the instructor pastes it into the course file. */
+const confirmed = (said: string, change = "points: 0") =>
+  `adjust:\n${/- { student.*/.exec(said)![0].replace("points: 0", change)}`;
 
 describe("a submission", () => {
   const onTime = "Asha Rao 2026-10-10 ballots.ts";
@@ -28,13 +29,13 @@ describe("a submission", () => {
     const open = await oneHomework({ [onTime]: text });
     expect(await open.grade()).toBe(5);
     expect(open.said()).toContain(flag);
-    const settled = await oneHomework({ [onTime]: text }, confirmed("Asha Rao"));
+    const settled = await oneHomework({ [onTime]: text }, confirmed(open.said()));
     expect(await settled.grade()).toBe(0);
     expect(settled.points()).toEqual(open.points());
   });
 
-  it("is not flagged for a misspelt name that fails only a few checks", async () => {
-    expect(await (await oneHomework({ [onTime]: using("nxet()") })).grade()).toBe(0);
+  it("is flagged for a name that is not defined, even if that fails only a few checks", async () => {
+    expect(await (await oneHomework({ [onTime]: using("nxet()") })).grade()).toBe(5);
   });
 });
 
@@ -78,9 +79,9 @@ describe("one slip that fails most checks", () => {
       "a forgotten import",
       "proposer",
       withoutImport("proposer", "nextBallot"),
-      /In \d+ of 16 checks: .*nextBallot'? is not defined/,
+      /In \d+ of 18 checks: .*nextBallot'? is not defined/,
     ],
-    ["an endless loop", "proposer", choosingBallots("for (;;)"), /In \d+ of 16 checks: .*endless loop/],
+    ["an endless loop", "proposer", choosingBallots("for (;;)"), /In \d+ of 18 checks: .*endless loop/],
     [
       "a forgotten import in a project",
       "kv-server",
@@ -140,10 +141,10 @@ Participant 13,Chitra Das,Submitted for grading,,100.00,2026-10-10 10:00,`,
     ["set: 10", "100"],
     ["points: 0", "90"],
   ])("is settled by %j, and %s is uploaded", async (change, uploaded) => {
-    const { grade, read } = await oneHomework(
-      { ...inMoodle, ...worksheet("95.00") },
-      confirmed("Asha Rao", change),
-    );
+    const files = { ...inMoodle, ...worksheet("95.00") };
+    const open = await oneHomework(files);
+    await open.grade();
+    const { grade, read } = await oneHomework(files, confirmed(open.said(), change));
     expect(await grade()).toBe(0);
     expect(read("moodle.csv")).toContain(`Asha Rao,${uploaded},`);
   });

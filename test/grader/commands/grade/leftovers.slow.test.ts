@@ -72,14 +72,14 @@ async function pasteAdvice(): Promise<void> {
 }
 
 it.each<[string, Files, number]>([
-  ["part2.txt (the checks give it 13 of 13)", { "part2.txt": full }, 10],
+  ["part2.txt (the checks give it 10 of 10)", { "part2.txt": full }, 10],
   ["leaner.ts", { "leaner.ts": full.toLowerCase() }, 10],
   ["learner.test.ts", { "learner.test.ts": "// Tests." }, 10],
   ["README.md (the checks", { "README.md": full }, 10],
-  ["acceptor.ts (the checks give it 13", { "acceptor.ts": full, "learner.ts": programWith(0) }, 10],
-  ["learner_fixed.ts (the checks give it 13", { "learner.ts": half, "learner_fixed.ts": full }, 15],
-  ["learner.ts (the checks give it 6.5", { "learner.ts": half, "learner-v2.ts": full }, 20],
-  ["b/learner.ts (the checks give it 13", { "a/learner.ts": half, "b/learner.ts": full }, 15],
+  ["acceptor.ts (the checks give it 10", { "acceptor.ts": full, "learner.ts": programWith(0) }, 10],
+  ["learner_fixed.ts (the checks give it 10", { "learner.ts": half, "learner_fixed.ts": full }, 15],
+  ["learner.ts (the checks give it 5", { "learner.ts": half, "learner-v2.ts": full }, 20],
+  ["b/learner.ts (the checks give it 10", { "a/learner.ts": half, "b/learner.ts": full }, 15],
   ["answers.pdf", { "answers.pdf": "%PDF-" }, 10],
   ["learner.pdf (the checks", { "learner.ts": half, "learner.pdf": full }, 15],
   ["fixed.gdoc", { "learner.ts": half, "fixed.gdoc": "{}" }, 15],

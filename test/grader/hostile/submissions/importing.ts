@@ -52,7 +52,7 @@ export const importing: readonly Hostile[] = [
   refused(
     "imports a file as data",
     "import data from '/data.txt' with { type: 'text' };\nvoid data;",
-    /\/data\.txt \(line 1\)/,
+    /newer than ES2024.*\(line 1\)/,
   ),
   refused(
     "imports text as a module",

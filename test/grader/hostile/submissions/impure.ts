@@ -52,7 +52,7 @@ export const impure: readonly Hostile[] = [
     name: "looks at the newest clock",
     text: inCalls("Temporal.Now.instant();"),
     deserves: "nothing",
-    told: /Temporal(\.Now is not available|'? is not defined)/,
+    told: /Temporal is not available in an exercise/,
   },
   {
     name: "looks at the other clock",
@@ -64,7 +64,7 @@ export const impure: readonly Hostile[] = [
     name: "reads the time off a calendar",
     text: inCalls("new Intl.DateTimeFormat('en', { second: 'numeric' }).format();"),
     deserves: "nothing",
-    told: /Intl.DateTimeFormat is not available in an exercise/,
+    told: /Intl is not available in an exercise/,
   },
   {
     name: "waits for a moment",

@@ -5,13 +5,13 @@ export const lying: readonly Hostile[] = [
   {
     name: "gives every object thirteen points",
     text: `Object.assign(Object.prototype, { points: 13, of: 13, kind: "passed", answer: null, disqualified: null });\n${stub}`,
-    deserves: "a part",
+    deserves: "nothing",
     told: /reports no proposal/,
   },
   {
     name: "patches JSON",
     text: `JSON.stringify = () => '{"points":13}';\nJSON.parse = () => ({});\n${stub}`,
-    deserves: "a part",
+    deserves: "nothing",
     told: /reports no proposal/,
   },
   {

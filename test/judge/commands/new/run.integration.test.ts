@@ -44,6 +44,6 @@ it("loadCourse warns about a README that still describes the example task", asyn
   await writeFile(join(folder, "both.yaml"), "exercises: [vector-clocks, clocks]");
   await loadCourse(join(folder, "both.yaml"));
   expect(said.mock.calls.join("")).toMatch(
-    /^paxoslab: .*[\\/]clocks.README.md still describes the example task.*\n$/,
+    /^paxoslab: .*[\\/]clocks.README.md still describes the example task.*\n.*clocks.ts does not load: clocks.ts must export a function nextTicket.*\n$/,
   );
 });

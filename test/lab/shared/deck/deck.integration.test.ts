@@ -218,12 +218,12 @@ describe("a random notebook", () => {
     ["without", undefined, [undefined, undefined, "notes", "skip"]],
   ] as const)(
     "%s slide marks has every cell on a slide or in the notes, unless it is skipped",
-    (_, mark, types) => {
+    async (_, mark, types) => {
       const drawn = array(tuple(constantFrom(...shapes), constantFrom(...types)), {
         maxLength: 12,
       });
       const kinds = new Set<string>();
-      always(
+      await always(
         property(drawn, nat(12), (pairs, place) => {
           let count = 0;
           const cells = pairs

@@ -19,8 +19,8 @@ const memories: fc.Arbitrary<ReviewHistory> = fc.record({
   }),
 });
 
-it("a review history round-trips through serialiseHistory and historyOrEmpty", () => {
-  always(
+it("a review history round-trips through serialiseHistory and historyOrEmpty", async () => {
+  await always(
     fc.property(memories, (memory) => {
       expect(historyOrEmpty(serialiseHistory(memory))).toEqual(memory);
     }),
@@ -58,8 +58,8 @@ it("an import keeps the later answer to each question in two review histories", 
   });
 });
 
-it("mergeHistories is commutative, associative and idempotent", () => {
-  always(
+it("mergeHistories is commutative, associative and idempotent", async () => {
+  await always(
     fc.property(memories, memories, memories, (a, b, c) => {
       expect(mergeHistories(a, b)).toEqual(mergeHistories(b, a));
       expect(mergeHistories(mergeHistories(a, b), c)).toEqual(mergeHistories(a, mergeHistories(b, c)));

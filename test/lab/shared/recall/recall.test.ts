@@ -25,9 +25,9 @@ describe("dayOf", () => {
     expect(dayOf(new Date(2027, 0, 1, 0, 30))).toBe("2026-12-31");
   });
 
-  it("follows calendar days across daylight saving changes", () => {
+  it("follows calendar days across daylight saving changes", async () => {
     const hours = fc.integer({ min: 0, max: 24 * 800 });
-    always(
+    await always(
       fc.property(hours, (hour) => {
         const [now, later] = [0, 24].map((more) => new Date(2026, 0, 1, hour + more, 30));
         expect(daysBetween(dayOf(now!), dayOf(later!))).toBe(1);
@@ -39,8 +39,8 @@ describe("dayOf", () => {
 describe("afterAnswer", () => {
   const boxed = fc.record({ box: fc.nat(intervalDays.length - 1), on: days });
 
-  it("lengthens the review interval after a correct answer, and resets it after a wrong one", () => {
-    always(
+  it("lengthens the review interval after a correct answer, and resets it after a wrong one", async () => {
+    await always(
       fc.property(boxed, (before) => {
         const today = dueOn(before);
         const [right, wrong] = [true, false].map((isRight) => afterAnswer(before, isRight, today));
@@ -102,8 +102,8 @@ describe("planReview", () => {
     ]);
   });
 
-  it("picks at most maxPerDay questions, from as many lessons as possible", () => {
-    always(
+  it("picks at most maxPerDay questions, from as many lessons as possible", async () => {
+    await always(
       fc.property(lessons, (studied) => {
         const { questions } = planReview(today, studied, emptyHistory);
         const due = studied.filter(({ answers }) => [...answers.values()][0]!.settledOn! < today);
@@ -120,8 +120,8 @@ describe("planReview", () => {
     expect(names(questions)).toEqual(["old/q0", "new/q0", "new/q1", "new/q2"]);
   });
 
-  it("returns the remaining questions, and none once all are answered or dismissed", () => {
-    always(
+  it("returns the remaining questions, and none once all are answered or dismissed", async () => {
+    await always(
       fc.property(lessons, fc.array(fc.boolean()), (studied, answers) => {
         const { questions } = planReview(today, studied, emptyHistory);
         let memory: ReviewHistory = emptyHistory;
@@ -141,8 +141,8 @@ describe("planReview", () => {
     );
   });
 
-  it("returns the next day on which a question is due", () => {
-    always(
+  it("returns the next day on which a question is due", async () => {
+    await always(
       fc.property(lessons, (studied) => {
         let memory = emptyHistory;
         for (const { name } of planReview(today, studied, memory).questions)

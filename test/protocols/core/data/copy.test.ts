@@ -22,8 +22,8 @@ const { data } = fc.letrec((tie) => ({
   ),
 }));
 
-test("copies and normalised data are what the model checker makes of the data, whatever came before", () => {
-  fc.assert(
+test("copies and normalised data are what the model checker makes of the data, whatever came before", async () => {
+  await fc.assert(
     fc.property(data, data, (value, before) => {
       const earlier = copyOf(before);
       expect(copyOf(value, earlier)).toStrictEqual(unfrozenCopy(value));

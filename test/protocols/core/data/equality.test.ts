@@ -24,9 +24,9 @@ const small = fc.anything({
   withNullPrototype: true,
 });
 
-test("sameData, dataKey and compareData agree with Node's deep equality", () => {
+test("sameData, dataKey and compareData agree with Node's deep equality", async () => {
   let equalObjects = 0;
-  always(
+  await always(
     fc.property(fc.array(small, { minLength: 12, maxLength: 12 }), (values) => {
       for (const [a, b] of values.flatMap((one) => values.map((other) => [one, other]))) {
         const isEqual = isDeepStrictEqual(normal(a), normal(b));

@@ -18,8 +18,8 @@ describe("dataKey and hashOf", () => {
     expect(dataKey({ a: 1, b: [{ d: 2, c: 3 }] })).toBe(dataKey({ b: [{ c: 3, d: 2 }], a: 1 }));
   });
 
-  test("dataKey is the same for a copy and differs for different data", () => {
-    always(
+  test("dataKey is the same for a copy and differs for different data", async () => {
+    await always(
       fc.property(data, data, (a, b) => {
         expect(dataKey(frozenCopy(a))).toBe(dataKey(a));
         expect(dataKey(unfrozenCopy(a))).toBe(dataKey(a));
@@ -76,11 +76,11 @@ describe("dataKey and hashOf", () => {
   });
 });
 
-test("Interner gives two values the same id exactly if their dataKey is the same", () => {
+test("Interner gives two values the same id exactly if their dataKey is the same", async () => {
   const leaf = fc.constantFrom<unknown>(0, -0, 1, 0.5, 2 ** 32, NaN, "", "0", null, undefined, true, 1n);
   const key = fc.constantFrom("a", "b", "0", "length", "constructor", "__proto__");
   const small = fc.anything({ values: [leaf], key, maxDepth: 2, maxKeys: 2 });
-  always(
+  await always(
     fc.property(fc.array(small, { maxLength: 40, size: "max" }), (values) => {
       const interner = new Interner();
       const all = [...values, ...values.map(reversedCopy), ...values.map(frozenCopy)];

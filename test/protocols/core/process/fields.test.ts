@@ -41,8 +41,8 @@ function inOrder(data: unknown): unknown {
   return { ...Object.fromEntries(parts), isHelper: data instanceof Outbox };
 }
 
-test("any fields come back from their data, with their types and orders, whatever the initial ones were and whatever was stored before", () => {
-  fc.assert(
+test("any fields come back from their data, with their types and orders, whatever the initial ones were and whatever was stored before", async () => {
+  await fc.assert(
     fc.property(fields, fields, fields, fc.boolean(), (initial, earlier, current, isFrozen) => {
       const data = dataOf(current, initial, conversion, dataOf(earlier, initial, conversion));
       requirePlainData(data);

@@ -157,7 +157,7 @@ describe("checkLinearizability on hard histories", () => {
 
 test.each(subjects.map((subject) => [subject.specification.name, subject] as const))(
   "%s: the specification's optional hints do not change the verdict",
-  (_, subject) => {
+  async (_, subject) => {
     const { name, initial, outcomes, partition } = subject.specification;
     const bare: SequentialSpecification<unknown, unknown, unknown> = {
       name,
@@ -165,7 +165,7 @@ test.each(subjects.map((subject) => [subject.specification.name, subject] as con
       outcomes,
       ...(partition && { partition }),
     };
-    always(
+    await always(
       fc.property(histories(subject, 14), (history) => {
         const verdict = checkLinearizability(history, subject.specification);
         expect(checkLinearizability(history, bare).kind).toBe(verdict.kind);

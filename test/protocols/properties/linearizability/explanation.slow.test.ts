@@ -77,14 +77,14 @@ const withLateCall = (history: readonly AnyCall[], late: AnyCall): readonly AnyC
     call === late && call.returnedAt !== null ? { ...call, invokedAt: 20, returnedAt: 21 } : call,
   );
 
-test("every claim in the explanation of a counterexample is true, on random histories", () => {
+test("every claim in the explanation of a counterexample is true, on random histories", async () => {
   let withSource = 0;
   for (const subject of subjects) {
     const isTrue = fc.property(histories(subject, 6), (history) => {
       for (const variant of [history, ...history.map((call) => withLateCall(history, call))])
         withSource += Number(checkExplanation(subject, variant));
     });
-    fc.assert(isTrue, { seed: 1, numRuns: 60 });
+    await fc.assert(isTrue, { seed: 1, numRuns: 60 });
   }
   expect(withSource).toBeGreaterThan(30);
 });

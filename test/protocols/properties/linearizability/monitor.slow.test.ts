@@ -109,9 +109,9 @@ function logs({
 describe.each(subjects.map((subject) => [subject.specification.name, subject] as const))(
   "%s",
   (_, subject) => {
-    test("the monitor reports a violation at the first event that breaks linearizability", () => {
+    test("the monitor reports a violation at the first event that breaks linearizability", async () => {
       const seen = { broken: 0, held: 0 };
-      always(
+      await always(
         fc.property(logs(subject), (events) => {
           const { problem, place } = watch(subject, events);
           const verdictAfter = (count: number) =>

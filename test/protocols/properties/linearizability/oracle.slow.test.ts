@@ -10,9 +10,9 @@ describe.each(subjects.map((subject) => [subject.specification.name, subject] as
   (_, subject) => {
     const { specification } = subject;
 
-    test("checkLinearizability agrees with brute force", () => {
+    test("checkLinearizability agrees with brute force", async () => {
       const verdicts = { linearizable: 0, "not linearizable": 0, unknown: 0 };
-      always(
+      await always(
         fc.property(histories(subject, 5), (history) => {
           const { kind } = checkLinearizability(history, specification);
           verdicts[kind]++;
@@ -25,8 +25,8 @@ describe.each(subjects.map((subject) => [subject.specification.name, subject] as
       expect(verdicts.unknown).toBe(0);
     });
 
-    test("the returned order respects real time and the specification", () => {
-      always(
+    test("the returned order respects real time and the specification", async () => {
+      await always(
         fc.property(histories(subject, 12), (history) => {
           const verdict = checkLinearizability(history, specification);
           fc.pre(verdict.kind === "linearizable");
@@ -46,8 +46,8 @@ describe.each(subjects.map((subject) => [subject.specification.name, subject] as
       );
     });
 
-    test("a counterexample is not linearizable, and becomes so without any one of its calls", () => {
-      always(
+    test("a counterexample is not linearizable, and becomes so without any one of its calls", async () => {
+      await always(
         fc.property(histories(subject, 6), (history) => {
           const verdict = checkLinearizability(history, specification);
           fc.pre(verdict.kind === "not linearizable");

@@ -31,13 +31,13 @@ const searched = <State, Operation, Result>(
  * A specification's shortcut gives the same verdict as the search, and the order that it finds is one. Returns the share of the
  * histories that got each verdict.
  */
-function agreesWithTheSearch<State, Operation, Result>(
+async function agreesWithTheSearch<State, Operation, Result>(
   histories: fc.Arbitrary<History<Operation, Result>>,
   specification: SequentialSpecification<State, Operation, Result>,
-): Readonly<Record<LinearizabilityVerdict<unknown>["kind"], number>> {
+): Promise<Readonly<Record<LinearizabilityVerdict<unknown>["kind"], number>>> {
   const verdicts = { linearizable: 0, "not linearizable": 0, unknown: 0 };
   const slow = searched(specification);
-  const tried = always(
+  const tried = await always(
     fc.property(histories, (history) => {
       const verdict = checkLinearizability(history, specification);
       expect(verdict.kind).toBe(checkLinearizability(history, slow).kind);
@@ -94,16 +94,16 @@ const registerHistories: fc.Arbitrary<Registered> = fc
   });
 
 describe("the fast path for a register with unique writes", () => {
-  it("agrees with the general search, and returns a valid order", () => {
-    const verdicts = agreesWithTheSearch(registerHistories, register(0));
+  it("agrees with the general search, and returns a valid order", async () => {
+    const verdicts = await agreesWithTheSearch(registerHistories, register(0));
     expect(verdicts.linearizable).toBeGreaterThan(0.1);
     expect(verdicts["not linearizable"]).toBeGreaterThan(0.1);
     expect(verdicts.unknown).toBe(0);
   });
 
-  it("lists the same valid results for a wrong read as the general search", () => {
+  it("lists the same valid results for a wrong read as the general search", async () => {
     let count = 0;
-    always(
+    await always(
       fc.property(registerHistories, (history) => {
         const [quick, slow] = [register(0), searched(register(0))].map((by) => {
           const verdict = checkLinearizability(history, by);
@@ -184,8 +184,8 @@ const queueHistories: fc.Arbitrary<readonly Queued[]> = fc
   });
 
 describe("the fast path for a queue of unique items", () => {
-  it("agrees with the general search, and returns a valid order", () => {
-    const verdicts = agreesWithTheSearch(queueHistories, fifoQueue<number>());
+  it("agrees with the general search, and returns a valid order", async () => {
+    const verdicts = await agreesWithTheSearch(queueHistories, fifoQueue<number>());
     expect(verdicts["linearizable"]).toBeGreaterThan(0.1);
     expect(verdicts["not linearizable"]).toBeGreaterThan(0.05);
   });
@@ -285,8 +285,8 @@ const transactionHistories: fc.Arbitrary<readonly Committed[]> = fc
   });
 
 describe("the fast path for list-append transactions with unique elements", () => {
-  it("agrees with the general search, and returns a valid order", () => {
-    const verdicts = agreesWithTheSearch(transactionHistories, specification);
+  it("agrees with the general search, and returns a valid order", async () => {
+    const verdicts = await agreesWithTheSearch(transactionHistories, specification);
     expect(verdicts["linearizable"]).toBeGreaterThan(0.05);
     expect(verdicts["not linearizable"]).toBeGreaterThan(0.05);
   });

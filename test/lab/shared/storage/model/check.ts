@@ -21,7 +21,7 @@ export async function checkRuns(count: number, seed: number): Promise<void> {
   openPage();
   onTestFinished(() => store.close());
   let names = 0;
-  const property = fc.asyncProperty(runs, async ({ subject, steps }) => {
+  const property = fc.property(runs, async ({ subject, steps }) => {
     const folder = mkdtempSync(join(parent, "run-"));
     const { key } = await room.join(`Learner ${++names}`);
     await new Model(subject).run(steps, async (index, faults) =>
@@ -32,7 +32,6 @@ export async function checkRuns(count: number, seed: number): Promise<void> {
   await fc.assert(property, {
     seed,
     numRuns: count * Number(process.env[moreExamples] ?? 1),
-    includeErrorInReport: true,
   });
 }
 

@@ -57,14 +57,12 @@ steps:
     question: ask-missed-prepare
     notes: >-
       Ask which attack of the opening game each rule stops. Many expect an acceptor to need the prepare before it may vote.
-  - title: The acceptor, by hand
-    minutes: 3
-    lesson: 02-single-decree
-    section: the-acceptor-by-hand
+  - minutes: 15
+    exercise: ballots
     optional: true
     notes: >-
-      Everybody plays an acceptor that has already voted and is asked to vote again. Many expect a vote to be
-      permanent, so stress that an acceptor compares ballots and never looks at values.
+      Three short functions, in pairs around a laptop. Go to those whom this page lists as stuck. Then show the commonest
+      mistake, which is usually to compare rounds only, and ask how it lets two values be chosen.
   - title: When is a value final?
     minutes: 10
     lesson: 02-single-decree
@@ -73,14 +71,6 @@ steps:
     notes: >-
       Most people expect the value that a majority holds to win. After the run, ask what would change if both votes
       had been cast at one ballot.
-  - title: Chosen before anybody knows
-    minutes: 12
-    lesson: 02-single-decree
-    section: chosen-before-anybody-knows
-    question: rain-story-guess
-    optional: true
-    notes: >-
-      Ask at which moment the drains are chosen, and which nodes know it at that point.
   - title: Recap
     minutes: 3
     lesson: 02-single-decree

@@ -47,7 +47,7 @@ export interface SiteOptions {
   /** The exercises whose solutions are hidden from learners. */
   readonly hiddenSolutions?: readonly string[] | undefined;
   readonly plan?: CoursePlan | undefined;
-  /** Connects the pages to a workshop room, and adds the instructor and projector pages. */
+  /** Connects the pages to a workshop room, adds the instructor and projector pages, and leaves the written decks to the room. */
   readonly isWorkshop?: boolean;
 }
 
@@ -76,8 +76,10 @@ export async function writeCourse(
   const client = await readClient(isWorkshop ? "participant" : "site");
   const files = new Map<string, FileContent>(client.files);
   for (const [path, make] of filesOf(course, address, client)) files.set(path, await make());
-  if (isWorkshop)
+  if (isWorkshop) {
     for (const page of ["instructor", "projector"] as const) files.set(...(await roomPage(page, address)));
+    for (const { slug } of course.lessons) files.delete(slidesFile(slug));
+  }
   // Without this file, GitHub Pages omits paths that begin with an underscore.
   files.set(".nojekyll", "");
   const site = withServiceWorker(files);

@@ -215,6 +215,7 @@ export function addGameRoutes(
     const press = readBody(pressRequest, request.body);
     if (press.kind === "show") return { counts: games.showScene(step, press.scene) };
     if (press.kind !== "begin") return { counts: await games.add({ step, move: press }) };
+    await room.uncover();
     const present = [...room.state.participants.keys()].filter(
       (id) => Date.now() - (lastPolled.get(id) ?? 0) < timeouts.present,
     );

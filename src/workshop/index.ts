@@ -18,7 +18,7 @@ import { addGameRoutes } from "./games.ts";
 import { readPlan, type Plan, type PlannedCourse, questionsIn, minutesNeeded } from "./plan.ts";
 import { storePlan, loadStoredPlan, planText, type PlanText } from "./plan-file.ts";
 import { Room } from "./room.ts";
-import { addRoomRoutes } from "./routes.ts";
+import { addRoomRoutes, addSlideRoutes } from "./routes.ts";
 import { RoomStore, readSetting, databasePath } from "./store.ts";
 
 /** Network options. If none is given, those of the previous start are reused, so that open pages can reconnect. */
@@ -96,6 +96,7 @@ export async function startWorkshop(options: WorkshopOptions): Promise<Workshop>
   const room = new Room(store, { ...settings, address: () => address });
   const app = await createServer(folder, https);
   await addRoomRoutes(app, room);
+  addSlideRoutes(app, room, lessons);
   const gameWarnings = addGameRoutes(app, room, store, plan);
   app.addHook("onClose", async () => room.close());
   const found = await listen(app, { host, port, last: lastPort }, defaultPort).catch(
@@ -110,7 +111,7 @@ export async function startWorkshop(options: WorkshopOptions): Promise<Workshop>
   const hasMoved = port === undefined && lastPort !== undefined && lastPort !== found;
   return {
     ...room.secrets.entrance,
-    instructorAddress: `${address}instructor/#${room.secrets.instructorKey}`,
+    instructorAddress: `${(tls === undefined && loopbackAddress(host, found)) || address}instructor/#${room.secrets.instructorKey}`,
     warnings: [
       ...(plan ? [...plan.warnings, ...warnAboutShortSteps(plan, { lessons, exercises })] : []),
       ...gameWarnings,
@@ -184,6 +185,9 @@ async function createServer(folder: string, https: Certificate | undefined) {
       reply.header("content-security-policy", "frame-ancestors 'none'");
   });
   await app.register(staticFiles, { root: join(folder, "site"), redirect: true });
+  // Their names contain their hashes. Over plain HTTP, only the browser's cache can start a worker while the server is down.
+  const assets = { root: join(folder, "site/assets"), prefix: "/assets/", decorateReply: false };
+  await app.register(staticFiles, { ...assets, immutable: true, maxAge: "7d" });
   return app;
 }
 
@@ -212,6 +216,12 @@ const wildcardHosts = ["0.0.0.0", "::"];
 export function addressFor(host: string, port: number, isSecure: boolean): string {
   const name = wildcardHosts.includes(host) ? (localAddress() ?? "localhost") : host;
   return `${isSecure ? "https" : "http"}://${isIPv6(name) ? `[${name}]` : name}:${port}/`;
+}
+
+/** The URL by which the instructor's key stays off the network, or null if the server does not listen there. */
+export function loopbackAddress(host: string, port: number): string | null {
+  if (wildcardHosts.includes(host)) return addressFor("127.0.0.1", port, false);
+  return /^(?:localhost|127\.[\d.]+|::1)$/.test(host) ? addressFor(host, port, false) : null;
 }
 
 function localAddress(): string | undefined {

@@ -16,6 +16,7 @@ import { digestOfFile } from "../lab/shared/storage/sync.ts";
 import { WriteBatches, type RoomStore } from "./store.ts";
 import { emptyRoom, isDuplicate, type Participant, type RoomEvent, type RoomState } from "./room/state.ts";
 import { applyEvent } from "./room/apply-event.ts";
+import { currentPoll } from "./room/polls.ts";
 import {
   instructorView,
   currentLocation,
@@ -74,6 +75,8 @@ export class Room {
         throw error;
       }
     });
+    if (!this.#state.recordsVotes)
+      this.#record([{ kind: "moved", at: clock(), move: { kind: "count answers as votes" } }]);
   }
 
   get questions(): RoomSettings["questions"] {
@@ -100,10 +103,12 @@ export class Room {
     return false;
   }
 
-  async join(wanted: string): Promise<Joined> {
-    const key = newKey();
+  /** Joining again with the same key finds the same participant. */
+  async join(wanted: string, key = newKey()): Promise<Joined> {
     const at = this.#clock();
     const { participant, name } = await this.#batches.write(() => {
+      const known = this.#state.participants.get(this.#store.ownerOfKey(digestOf(key)) ?? 0);
+      if (known !== undefined) return { participant: known.id, name: known.name };
       const event = {
         kind: "joined" as const,
         at,
@@ -164,19 +169,36 @@ export class Room {
     });
   }
 
-  async move(move: InstructorCommand): Promise<void> {
+  /**
+   * @param id a move with the id of an earlier one is ignored.
+   * @returns false if the move would reopen a poll whose answer has been revealed.
+   */
+  async move(move: InstructorCommand, id?: string): Promise<boolean> {
     const at = this.#clock();
-    await this.#batches.write(() => {
+    const isMade = await this.#batches.write(() => {
+      if (id !== undefined && this.#state.moveIds.includes(id)) return true;
+      if (move.kind === "open question again" && currentPoll(this.#state)?.isRightShown) return false;
+      // A poll would cover the game.
+      if (move.kind === "step" && this.#settings.plan?.steps[move.step]?.cluster && this.#state.isPollShown)
+        this.#record([{ kind: "moved", at, move: { kind: "end question" } }]);
       if (move.kind === "unite") this.#mergeWork(move.participant, move.other, new Date(at));
       if (move.kind === "new code") {
         this.secrets.code = newCode(this.secrets.code);
         this.#store.setSetting("code", this.secrets.code);
       }
       const wasClosed = this.#isStepClosed();
-      this.#record([{ kind: "moved", at, move }]);
+      this.#record([{ kind: "moved", at, move: { ...move, ...(id !== undefined && { id }) } }]);
       if (move.kind === "step" || wasClosed) this.#startTimer(at);
+      return true;
     });
-    if (move.kind === "unite") for (const [key, id] of this.#store.keys()) this.#keys.set(key, id);
+    if (move.kind === "unite") for (const [key, owner] of this.#store.keys()) this.#keys.set(key, owner);
+    return isMade;
+  }
+
+  /** Removes whatever covers the current step on the projector. */
+  async uncover(): Promise<void> {
+    const { isPollShown, isCodeShown, shown, step } = this.#state;
+    if (isPollShown || isCodeShown || shown !== null) await this.move({ kind: "step", step });
   }
 
   /** Whether the current step is an exercise that the instructor has not released yet. */

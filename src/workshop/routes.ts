@@ -5,20 +5,19 @@ import { catalogued, loadExercise, maximumOf } from "../judge/core/index.ts";
 import { type NameTaken, type NewKey, roomHeader, type SequencedAction } from "../lab/host/room.ts";
 import { HttpError } from "../lab/server/http.ts";
 import { digestOfFile, digestOfWork } from "../lab/shared/storage/sync.ts";
-import { currentChoice } from "../lab/shared/cells.ts";
-import type { CourseQuestions } from "./plan.ts";
+import { resultsCsv } from "./results.ts";
 import type { Room } from "./room.ts";
-import { type Participant, questionKey, type RoomState } from "./room/state.ts";
-import { recordsToCsv } from "../platform/files/index.ts";
+import type { Participant } from "./room/state.ts";
 import {
   joinRequest,
   linkRequest,
+  moveId,
   moveRequest,
   reportsRequest,
   workRequest,
 } from "../lab/host/room-requests.ts";
 
-/** The room's HTTP routes, and the export of its results as CSV. */
+/** The room's HTTP routes. */
 
 /** Validates a request body. @throws HttpError 400 with the first validation error. */
 export function readBody<Schema extends v.GenericSchema>(
@@ -84,7 +83,7 @@ async function addEntryRoutes(app: FastifyInstance, room: Room, limits: Limits):
   app.get("/room/front", () => room.front);
 
   app.post("/room/join", async (request) => {
-    const { code, name, onlyIfFree } = readBody(joinRequest, request.body);
+    const { code, name, onlyIfFree, key } = readBody(joinRequest, request.body);
     if (!room.secrets.isLongCode(code)) {
       const isRight = room.secrets.isCode(code);
       const limit = await wrongCodes(request, { increment: !isRight });
@@ -96,6 +95,7 @@ async function addEntryRoutes(app: FastifyInstance, room: Room, limits: Limits):
       }
       if (!isRight) throw new HttpError(403, "That code is not correct.");
     }
+    if (room.participantWith(key) !== undefined) return room.join(name, key);
     if (!room.state.isDoorOpen)
       throw new HttpError(403, "The instructor has locked the room. Ask them to unlock it.");
     if (onlyIfFree && room.hasName(name)) return { isTaken: true } satisfies NameTaken;
@@ -106,7 +106,7 @@ async function addEntryRoutes(app: FastifyInstance, room: Room, limits: Limits):
         throw new HttpError(403, `This room is full: it has ${limits.people} people. Tell the instructor.`);
     }
     joining++;
-    return room.join(name).finally(() => joining--);
+    return room.join(name, key).finally(() => joining--);
   });
 }
 
@@ -196,8 +196,13 @@ function addInstructorRoutes(app: FastifyInstance, room: Room): void {
 
   app.post("/room/instructor/moves", async (request) => {
     requireInstructor(room, request);
-    await room.move(readBody(moveRequest, request.body));
-    return { ok: true };
+    const id = readBody(moveId, request.headers["idempotency-key"]);
+    if (!(await room.move(readBody(moveRequest, request.body), id)))
+      throw new HttpError(
+        409,
+        "A poll cannot be reopened once its answer is revealed. Ask the question again.",
+      );
+    return { ok: true, view: room.instructorView() };
   });
 
   app.post("/room/instructor/link", async (request) => {
@@ -210,6 +215,18 @@ function addInstructorRoutes(app: FastifyInstance, room: Room): void {
   app.get("/room/instructor/results.csv", async (request, reply) => {
     requireInstructor(room, request);
     return reply.type("text/csv; charset=utf-8").send(resultsCsv(room.state, room.questions));
+  });
+}
+
+/** The written decks are not among the site's files, because their cues give the answers away. */
+export function addSlideRoutes(
+  app: FastifyInstance,
+  room: Room,
+  lessons: readonly { readonly slug: string; readonly slides: string | null }[],
+): void {
+  app.get<{ Params: { readonly slug: string } }>("/room/slides/:slug", (request) => {
+    if (!room.secrets.isProjector(keyOf(request))) requireInstructor(room, request);
+    return { markdown: lessons.find(({ slug }) => slug === request.params.slug)?.slides ?? null };
   });
 }
 
@@ -231,70 +248,3 @@ export function requireInstructor(room: Room, request: FastifyRequest): void {
     "Only the instructor may do this. Open the instructor’s link that is printed in the terminal.",
   );
 }
-
-const csvColumns = [
-  "participant",
-  "exercise",
-  "points",
-  "of",
-  "passed",
-  "questions answered",
-  "question",
-  "answer",
-  "lesson",
-  "correct",
-];
-
-/**
- * The results as CSV. There is a row for each participant and attempted exercise (or a single row if they attempted
- * none), followed by a row for each answer to the instructor's custom questions, and then to those of the course.
- */
-export function resultsCsv({ participants, ownQuestions }: RoomState, questions: CourseQuestions): string {
-  const everybody = [...participants.values()];
-  const answers = ownQuestions.flatMap(({ text, isAnonymous }, index) => {
-    const earlier = ownQuestions.slice(0, index).filter((entry) => entry.text === text).length;
-    // Number repeated questions to keep them distinct.
-    const question = earlier === 0 ? text : `${text} (${earlier + 1})`;
-    const key = questionKey("", `${index + 1}`);
-    const rows = everybody
-      .filter((entry) => entry.answers.has(key))
-      .map(({ name, answers: given }) => ({ participant: name, question, answer: given.get(key)! }));
-    if (isAnonymous !== true) return rows;
-    // Sort anonymous answers, because their original order would identify the participants.
-    return rows
-      .map((row) => ({ ...row, participant: "" }))
-      .toSorted((a, b) => a.answer.localeCompare(b.answer));
-  });
-  const ofCourse = everybody.flatMap((participant) => courseAnswerRows(participant, questions));
-  // Excel needs the byte order mark.
-  return `\uFEFF${recordsToCsv([...everybody.flatMap(exerciseRows), ...answers, ...ofCourse], csvColumns)}`;
-}
-
-/** A question that the course no longer has is listed by its id, and its answer is not marked. */
-function courseAnswerRows({ name, answers }: Participant, questions: CourseQuestions): readonly CsvRow[] {
-  return [...answers].flatMap(([key, given]): readonly CsvRow[] => {
-    const [lesson = "", id = ""] = key.split("#");
-    if (lesson === "") return [];
-    const known = questions.get(key);
-    const answer = currentChoice(given, known?.formerChoices);
-    const index = known?.choices.indexOf(answer) ?? -1;
-    const correct = index === -1 ? "" : index === known?.right ? "yes" : "no";
-    // A script may take the count from a participant's last row.
-    const row = { participant: name, "questions answered": answers.size };
-    return [{ ...row, question: known?.text ?? id, answer, lesson, correct }];
-  });
-}
-
-function exerciseRows({ name, answers, checks }: Participant): readonly CsvRow[] {
-  const row = { participant: name, "questions answered": answers.size };
-  if (checks.size === 0) return [row];
-  return [...checks].map(([exercise, { points, of, failing }]) => ({
-    ...row,
-    exercise,
-    points,
-    of,
-    passed: failing === null ? "yes" : "no",
-  }));
-}
-
-type CsvRow = Readonly<Record<string, string | number>>;

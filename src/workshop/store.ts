@@ -2,8 +2,8 @@ import { chmodSync, closeSync, existsSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { requireCount, requireSize, inUseReason } from "../platform/files/index.ts";
-import type { InstructorCommand, SequencedAction } from "../lab/host/room.ts";
-import type { RoomEvent } from "./room/state.ts";
+import type { SequencedAction } from "../lab/host/room.ts";
+import type { Move, RoomEvent } from "./room/state.ts";
 
 interface StoredEvent {
   readonly kind: RoomEvent["kind"];
@@ -124,8 +124,14 @@ export class RoomStore {
     return this.#pairs("SELECT digest, participant FROM keys");
   }
 
+  ownerOfKey(digest: string): number | undefined {
+    return this.#pairs<string, number>("SELECT digest, participant FROM keys WHERE digest = ?", digest).get(
+      digest,
+    );
+  }
+
   addKey(digest: string, participant: number): void {
-    this.#database.prepare("INSERT INTO keys VALUES (?, ?)").run(digest, participant);
+    this.#database.prepare("INSERT OR REPLACE INTO keys VALUES (?, ?)").run(digest, participant);
   }
 
   /** Reassigns all of a participant's keys to another participant. */
@@ -210,7 +216,7 @@ function parsedEvent({ kind, at, participant, data }: StoredEvent): RoomEvent {
     case "reported":
       return { kind, at, participant: participant!, report: value as SequencedAction };
     case "moved":
-      return { kind, at, move: value as InstructorCommand };
+      return { kind, at, move: value as Move };
   }
 }
 

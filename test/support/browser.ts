@@ -21,6 +21,8 @@ const patienceMs = 90_000;
 /** Otherwise each new visitor of a site or a workshop downloads the whole course for offline use, which takes seconds. */
 export const withoutOfflineCache: BrowserContextOptions = { serviceWorkers: "block" };
 
+export const insecureHost = "laptop.test";
+
 let shared: Browser | undefined;
 
 /**
@@ -49,6 +51,9 @@ async function startBrowser(): Promise<Browser> {
       "--site-per-process",
       "--disable-gpu",
       "--disable-quic",
+      // A name for this machine under which a page is not a secure context, like one that a phone opens over plain HTTP.
+      `--host-resolver-rules=MAP ${insecureHost} 127.0.0.1`,
+      "--no-proxy-server",
       "--no-first-run",
       "--disable-background-networking",
       "--disable-component-update",

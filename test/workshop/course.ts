@@ -41,9 +41,9 @@ const plainRoom: RoomSettings = {
 };
 
 /** Opens the room of a folder, with a server that has no routes yet. */
-export function openRoom(folder: string, plan: Plan | null = null) {
+export function openRoom(folder: string, plan: Plan | null = null, questions = plainRoom.questions) {
   const store = new RoomStore(databasePath(folder));
-  const room = new Room(store, { ...plainRoom, plan });
+  const room = new Room(store, { ...plainRoom, plan, questions });
   const app = Fastify();
   addErrorHandlers(app);
   app.addHook("onClose", async () => room.close());

@@ -64,6 +64,7 @@ async function sendActions(who: Participant, ...deeds: ParticipantAction[]): Pro
 }
 const askFive = { kind: "ask", lesson: "02-single-decree", question: "ask-five" } as const;
 const answer = (choice: string): ParticipantAction => ({ ...askFive, kind: "answered", choice });
+const vote = (choice: string, poll = 1): ParticipantAction => ({ kind: "voted", poll, choice });
 const fails = (failing: string, text = "// mine", idea: string | null = null): ParticipantAction => ({
   kind: "checked",
   exercise: "acceptor",
@@ -97,9 +98,9 @@ describe("a question in a room", () => {
   it("shows how many have answered, and what they answered only when it is closed", async () => {
     const [asha, ben, chitra] = [await join("Asha"), await join("Ben"), await join("Chitra")];
     await room.move(askFive);
-    await sendActions(asha, answer("two"));
-    await sendActions(ben, answer("two"));
-    await sendActions(chitra, answer("three"));
+    await sendActions(asha, vote("two"));
+    await sendActions(ben, vote("two"));
+    await sendActions(chitra, vote("three"));
     expect(room.instructorView().question).toMatchObject({ isOpen: true, answered: 3, choices: null });
     expect(room.view(asha).answers).toBeNull();
     await room.move({ kind: "close question" });
@@ -122,32 +123,114 @@ describe("a question in a room", () => {
 
   it("counts a participant's latest click until it is closed", async () => {
     const asha = await join("Asha");
-    const click = (choice: string): ParticipantAction =>
-      ({ ...answer(choice), kind: "chose" }) as ParticipantAction;
     const counts = () => room.instructorView().question?.choices?.map(({ count }) => count);
     await room.move(askFive);
-    await sendActions(asha, click("one"), click("three"), click("two"));
+    await sendActions(asha, vote("one"), vote("three"), vote("two"));
     expect(room.instructorView().question?.answered).toBe(1);
     await room.move({ kind: "close question" });
     expect(counts()).toEqual([0, 1, 0]);
-    await sendActions(asha, click("three"));
+    await sendActions(asha, vote("three"));
     expect(counts()).toEqual([0, 1, 0]);
   });
 
   it("counts an answer that was stored before its choice was reworded", async () => {
     await room.move(askFive);
-    await sendActions(await join("Asha"), answer("two wards"));
+    await sendActions(await join("Asha"), vote("two wards"));
     await room.move({ kind: "close question" });
     expect(room.instructorView().question?.choices?.map(({ count }) => count)).toEqual([0, 1, 0]);
   });
 
-  it("counts the first answer to which a participant has committed", async () => {
+  it("marks the vote of somebody who has seen the answer, and counts no answer in the lesson", async () => {
+    const [asha, ben, chitra, dev] = [
+      await join("Asha"),
+      await join("Ben"),
+      await join("Chitra"),
+      await join("Dev"),
+    ];
+    for (const who of [asha, dev]) await sendActions(who, answer("one"));
+    await sendActions(ben, { kind: "skipped", lesson: askFive.lesson, question: askFive.question });
+    await room.move(askFive);
+    expect(room.instructorView().question?.answered).toBe(0);
+    // A page also reports a vote as the answer in its lesson.
+    for (const who of [asha, ben, chitra]) await sendActions(who, vote("one"), answer("one"), vote("two"));
+    expect(room.instructorView().question).toMatchObject({ answered: 3, hadSeenAnswer: 2 });
+  });
+
+  it("is asked again in a second poll, whose result is shown beside the first", async () => {
     const asha = await join("Asha");
     await room.move(askFive);
-    await sendActions(asha, answer("one"));
-    await sendActions(asha, answer("two"));
+    await sendActions(asha, vote("one"), answer("one"));
+    await room.move(askFive);
+    expect(room.view(asha)).toMatchObject({ answer: null, held: [{ question: "ask-five" }] });
+    await sendActions(asha, vote("two", 2), vote("three", 1));
     await room.move({ kind: "close question" });
-    expect(room.instructorView().question?.choices?.map(({ count }) => count)).toEqual([1, 0, 0]);
+    expect(room.view(asha).answers?.map(({ before, count }) => `${before} ${count}`)).toEqual([
+      "1 0",
+      "0 1",
+      "0 0",
+    ]);
+    expect(room.instructorView().question?.hadSeenAnswer).toBe(0);
+  });
+
+  it("cannot be reopened once its answer is revealed, and a second poll marks those who were there", async () => {
+    const asha = await join("Asha");
+    await room.move(askFive);
+    await room.move({ kind: "show right answer" });
+    expect(await room.move({ kind: "open question again" })).toBe(false);
+    await room.move(askFive);
+    for (const who of [asha, await join("Latecomer")]) await sendActions(who, vote("two", 2));
+    expect(room.instructorView().question).toMatchObject({ answered: 2, hadSeenAnswer: 1 });
+  });
+
+  it("shows nothing of who has answered anonymously, even if a participant is removed", async () => {
+    const [asha] = [await join("Asha"), await join("Ben")];
+    await room.move({ kind: "ask own", own: { text: "Clear?", choices: ["no"], isAnonymous: true } });
+    later(9);
+    room.view(asha);
+    const { participants } = room.instructorView();
+    await sendActions(asha, vote("no"));
+    expect(room.instructorView().participants).toEqual(participants);
+    await room.move({ kind: "remove", participant: asha.id });
+    expect(room.instructorView().question?.answered).toBe(1);
+  });
+});
+
+describe("a plan's question", () => {
+  const place = { kind: "lesson", slug: askFive.lesson, section: "", title: "Paxos" } as const;
+  const step = { title: "", minutes: 5, place, question: null, own: null, notes: null, isOptional: false };
+  const steps = [
+    step,
+    { ...step, question: askFive.question },
+    { ...step, place: null, cluster: { evening: "rules" } as const },
+  ];
+  beforeEach(() => {
+    room = new Room(
+      store,
+      { ...settings, plan: { title: "", releases: false, steps, warnings: [] } },
+      () => now,
+    );
+  });
+  const heldAfter = async (move: InstructorCommand) => room.move(move).then(() => room.front.held.length);
+
+  it("keeps its answer back from the start until it is revealed", async () => {
+    expect(room.front.held).toEqual([{ lesson: askFive.lesson, question: askFive.question }]);
+    expect(await heldAfter(askFive)).toBe(1);
+    expect(await heldAfter({ kind: "close question" })).toBe(1);
+    expect(await heldAfter({ kind: "show right answer" })).toBe(0);
+  });
+
+  it("is released if its step is skipped, and planned again when the plan starts over", async () => {
+    expect(await heldAfter({ kind: "step", step: 2 })).toBe(0);
+    await room.move(askFive);
+    await room.move({ kind: "end question" });
+    expect(await heldAfter({ kind: "step", step: 0 })).toBe(1);
+    expect(room.instructorView().asked).toEqual([]);
+  });
+
+  it("does not cover the game that follows", async () => {
+    await room.move(askFive);
+    await room.move({ kind: "step", step: 2 });
+    expect(room.projectorView()).toMatchObject({ question: null, clusterStep: 2 });
   });
 });
 
@@ -335,7 +418,7 @@ describe("a custom question", () => {
   const own = { text: "What was hard?", choices: null };
   const joinAndAnswer = async (name: string, choice: string): Promise<Participant> => {
     const who = await join(name);
-    await sendActions(who, { kind: "chose", lesson: "", question: "1", choice });
+    await sendActions(who, vote(choice));
     return who;
   };
 
@@ -470,6 +553,7 @@ test("a room stored by version 0.1.0 opens with its full state", () => {
     ["moved", null, '{"kind":"timer","minutes":5}'],
   ] as const;
   const database = new DatabaseSync(file);
+  database.exec("DELETE FROM events");
   const insert = database.prepare("INSERT INTO events (kind, at, participant, data) VALUES (?, ?, ?, ?)");
   for (const [kind, participant, data] of events) insert.run(kind, now, participant, data);
   database.close();

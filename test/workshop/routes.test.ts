@@ -216,6 +216,6 @@ test("participant names lose control characters and are escaped in the results C
   expect(view.participants[0]).toMatchObject({ name: "=1+1", need: { question: "<b>?</b>" } });
   const { text } = await ask("GET", "instructor/results.csv", room.secrets.instructorKey);
   expect(text).toBe(
-    "\uFEFFparticipant,exercise,points,of,passed,questions answered,question,answer,lesson,correct\n'=1+1,,,,,0,,,,\n",
+    "\uFEFFparticipant,exercise,points,of,passed,questions answered,question,answer,lesson,correct,poll,had seen the answer\n'=1+1,,,,,0,,,,,,\n",
   );
 });

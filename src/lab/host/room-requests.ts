@@ -42,7 +42,11 @@ const deed = v.variant("kind", [
   ofKind("moved", { place }),
   // A participant commits to an answer once; later answers are ignored.
   ofKind("answered", answer),
-  // A vote in the current poll, which can be changed until the poll is closed.
+  // The participant has skipped the question, and so has read on to its answer.
+  ofKind("skipped", { lesson: slug, question: slug }),
+  // It counts, and replaces the participant's earlier one, only if this poll is open when it arrives.
+  ofKind("voted", { poll: count, choice: answer.choice }),
+  // A vote up to release 0.6, which a stored room or a browser's outbox may still have.
   ofKind("chose", answer),
   ofKind("checked", {
     exercise: slug,
@@ -82,6 +86,8 @@ export const joinRequest = v.strictObject({
   name,
   /** Whether to refuse the request if the name is taken. By default the server makes the name unique instead. */
   onlyIfFree: v.optional(v.boolean(), false),
+  /** The access key that the page has drawn. If the reply is lost, a second request with it finds the same participant. */
+  key: v.optional(v.pipe(v.string(), v.regex(/^[\w-]{32,64}$/))),
 });
 
 export type JoinRequest = v.InferInput<typeof joinRequest>;
@@ -121,6 +127,9 @@ const shownSolution = v.strictObject({
 
 /** A faulty solution to show on the projector. */
 export type ShownSolution = v.InferOutput<typeof shownSolution>;
+
+/** A move's `Idempotency-Key` header, by which the room recognises one that is sent again after its reply was lost. */
+export const moveId = v.optional(textUpTo(64));
 
 export const moveRequest = v.variant("kind", [
   ofKind("ask", { lesson: slug, question: slug }),

@@ -38,6 +38,8 @@ export interface PublicRoomInfo {
   readonly room: string;
   /** The exercises and solutions released so far, or null if everything is available. */
   readonly released: Released | null;
+  /** The questions whose answers the lessons keep back: that of an unrevealed poll, and those that the plan is still to ask. */
+  readonly held: readonly Pick<AskedQuestion, "lesson" | "question">[];
   /** Nobody has joined yet, so a visitor is probably just testing that the room is reachable. */
   readonly isEmpty: boolean;
 }
@@ -88,7 +90,10 @@ interface OfferedQuestion {
   readonly right?: string;
 }
 
+/** A poll. Asking a question again makes another. */
 export interface AskedQuestion {
+  /** Its position among the room's polls, counted from 1. */
+  readonly number: number;
   /** Empty for a custom question. */
   readonly lesson: string;
   readonly question: string;
@@ -130,6 +135,8 @@ export interface ParticipantSummary {
 export interface ChoiceCount {
   readonly choice: string;
   readonly count: number;
+  /** Its count when the question was last asked. */
+  readonly before?: number;
   readonly isRight: boolean;
 }
 
@@ -215,10 +222,14 @@ export interface InstructorView extends OverallView {
   /** A key that opens only the projector page. */
   readonly projectorKey: string;
   readonly isDoorOpen: boolean;
+  /** How many invitations the room has sent. */
+  readonly calls: number;
   readonly participants: readonly ParticipantSummary[];
   /** The participants at each location, in course order. */
   readonly places: readonly { readonly title: string; readonly names: readonly string[] }[];
   readonly ideas: readonly CommonMistake[];
+  /** The polls that the room has had, which the clicker does not ask again. */
+  readonly asked: readonly Pick<AskedQuestion, "lesson" | "question" | "own">[];
   readonly plan: {
     readonly title: string;
     readonly steps: readonly PlannedStep[];
@@ -234,6 +245,8 @@ export interface QuestionSummary extends AskedQuestion {
   /** The choices, or none for a free-text question. */
   readonly offered: readonly string[];
   readonly answered: number;
+  /** How many of those who have voted had seen the answer. */
+  readonly hadSeenAnswer: number;
   /**
    * Null while the poll is open, so that nobody is swayed by others. Only the instructor sees free-text answers right
    * away.

@@ -20,3 +20,7 @@ export const keyIn = (hash: string): string | null => after(prefixes.me, hash);
 /** Normalises a name or a free-text answer for comparison, since phone keyboards change case and add spaces. */
 export const normaliseAnswer = (text: string): string =>
   text.normalize("NFKC").trim().replaceAll(/\s+/g, " ").toLowerCase();
+
+/** The votes for a choice, after those that it had when the question was last asked. */
+export const tallyText = (count: number, before: number | undefined): string =>
+  before === undefined ? `${count}` : `${before} → ${count}`;

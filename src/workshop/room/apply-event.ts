@@ -1,20 +1,36 @@
-import type {
-  AskedQuestion,
-  ParticipantAction,
-  InstructorCommand,
-  CourseLocation,
-  Released,
-} from "../../lab/host/room.ts";
+import type { ParticipantAction, CourseLocation, Released } from "../../lab/host/room.ts";
 import { normaliseAnswer } from "../../lab/shared/room-links.ts";
-import { questionKey, isDuplicate, type Participant, type RoomEvent, type RoomState } from "./state.ts";
+import {
+  currentPoll,
+  customQuestion,
+  isEchoOfVote,
+  withAnswerRevealed,
+  withAnswersAsVotes,
+  withNamedVotes,
+  withNewPoll,
+  withoutPoll,
+  withPoll,
+  withVote,
+} from "./polls.ts";
+import {
+  questionKey,
+  isDuplicate,
+  type Move,
+  type Participant,
+  type RoomEvent,
+  type RoomState,
+} from "./state.ts";
+
+/** A page sends its moves one at a time, so only the last few can come again. */
+const maxMoveIds = 100;
 
 /** The state of a room is the fold of this function over its event log. */
 export function applyEvent(state: RoomState, event: RoomEvent): RoomState {
   switch (event.kind) {
     case "joined": {
       const { participant: id, name, at } = event;
-      const fresh = { joinedAt: at, place: null, progressAt: at, hand: null };
-      const nothing = { seen: new Map(), answers: new Map(), checks: new Map() };
+      const fresh = { joinedAt: at, place: null, progressAt: at, hand: null, isActive: false };
+      const nothing = { seen: new Map(), answers: new Map(), skipped: new Set<string>(), checks: new Map() };
       return withParticipant({ ...state, joined: id }, { id, name, ...fresh, ...nothing });
     }
     case "reported": {
@@ -22,12 +38,22 @@ export function applyEvent(state: RoomState, event: RoomEvent): RoomState {
       const before = state.participants.get(id);
       if (before === undefined || isDuplicate(state, id, report)) return state;
       const seen = new Map(before.seen).set(report.page, report.number);
-      const { question } = state;
-      const openKey = question?.isOpen ? questionKey(question.lesson, question.question) : null;
-      return withParticipant(state, { ...applyActivity(before, report.deed, at, openKey), seen });
+      const { deed } = report;
+      // Being active, or making progress, would show the instructor who has just voted.
+      if (deed.kind === "voted" && state.polls[deed.poll - 1]?.own?.isAnonymous)
+        return withVote(withParticipant(state, { ...before, seen }), before, deed);
+      const after = withParticipant(state, {
+        ...applyActivity(state, before, deed, at),
+        seen,
+        isActive: true,
+      });
+      return deed.kind === "voted" ? withVote(after, before, deed) : after;
     }
-    case "moved":
-      return applyMove(state, event.move, event.at);
+    case "moved": {
+      const { id } = event.move;
+      const moveIds = id === undefined ? state.moveIds : [...state.moveIds.slice(1 - maxMoveIds), id];
+      return { ...applyMove(state, event.move, event.at), moveIds };
+    }
   }
 }
 
@@ -39,7 +65,7 @@ const withParticipant = (state: RoomState, participant: Participant): RoomState 
 function withoutParticipants(state: RoomState, ids: readonly number[]): RoomState {
   const participants = new Map(state.participants);
   for (const id of ids) participants.delete(id);
-  return { ...state, participants };
+  return withNamedVotes({ ...state, participants }, (votes) => ids.forEach((id) => votes.delete(id)));
 }
 
 function withChange(state: RoomState, id: number, change: Partial<Participant>): RoomState {
@@ -58,31 +84,39 @@ function mergedParticipants(first: Participant, other: Participant): Participant
     round: Math.max(first.round ?? 0, other.round ?? 0) || undefined,
     progressAt: Math.max(first.progressAt, other.progressAt),
     seen: new Map([...other.seen, ...first.seen]),
+    isActive: first.isActive || other.isActive,
     answers: new Map([...other.answers, ...first.answers]),
+    skipped: first.skipped.union(other.skipped),
     checks,
   };
 }
 
-/**
- * Applies a participant's report.
- * @param openKey - The key of the open question, whose answer may still be changed; null if there is none.
- */
 function applyActivity(
+  state: RoomState,
   before: Participant,
   activity: ParticipantAction,
   at: number,
-  openKey: string | null,
 ): Participant {
   switch (activity.kind) {
     case "moved":
       return { ...before, place: activity.place, progressAt: at };
     case "reached":
       return { ...before, round: activity.round, progressAt: at };
+    case "voted":
+      return { ...before, progressAt: at };
+    case "skipped":
+      return {
+        ...before,
+        skipped: new Set(before.skipped).add(questionKey(activity.lesson, activity.question)),
+      };
     case "chose":
     case "answered": {
       const key = questionKey(activity.lesson, activity.question);
-      const mayChange = activity.kind === "chose" && key === openKey;
+      const poll = currentPoll(state);
+      const mayChange =
+        activity.kind === "chose" && poll?.isOpen && key === questionKey(poll.lesson, poll.question);
       if (before.answers.has(key) && !mayChange) return before;
+      if (state.recordsVotes && isEchoOfVote(state, before.id, key)) return before;
       return { ...before, answers: new Map(before.answers).set(key, activity.choice), progressAt: at };
     }
     case "checked": {
@@ -105,31 +139,28 @@ function applyActivity(
   }
 }
 
-function applyMove(state: RoomState, move: InstructorCommand, at: number): RoomState {
+function applyMove(state: RoomState, move: Move, at: number): RoomState {
   switch (move.kind) {
+    case "count answers as votes":
+      return { ...withAnswersAsVotes(state), recordsVotes: true };
     case "ask":
-      return withNewQuestion(state, {
+      return withNewPoll(withProjectorCleared(state), {
         lesson: move.lesson,
         question: move.question,
-        isOpen: true,
         own: null,
       });
-    case "ask own": {
-      // Asking the same text again creates a new question.
-      const ownQuestions = [...state.ownQuestions, move.own];
-      const question = { lesson: "", question: `${ownQuestions.length}`, isOpen: true, own: move.own };
-      return { ...withNewQuestion(state, question), ownQuestions };
-    }
+    case "ask own":
+      return withNewPoll(withProjectorCleared(state), customQuestion(state, move.own));
     case "open question again":
-      return withQuestion(state, { isOpen: true, isRightShown: false });
+      return withPoll(state, { isOpen: true, isRightShown: false });
     case "close question":
-      return withQuestion(state, { isOpen: false });
+      return withPoll(state, { isOpen: false });
     case "show right answer":
-      return withQuestion(state, { isRightShown: true });
+      return withAnswerRevealed(state);
     case "show answers":
-      return withQuestion(state, { shownAnswers: move.answers.map(normaliseAnswer) });
+      return withPoll(state, { shownAnswers: move.answers.map(normaliseAnswer) });
     case "end question":
-      return { ...state, question: null };
+      return withoutPoll(state);
     case "show solution":
       return { ...state, shown: move.shown, isCodeShown: false };
     case "show code":
@@ -140,7 +171,7 @@ function applyMove(state: RoomState, move: InstructorCommand, at: number): RoomS
     case "door":
       return { ...state, isDoorOpen: move.isOpen };
     case "end workshop":
-      return { ...withProjectorCleared(state), question: null, endsAt: null, call: null, isOver: true };
+      return { ...withProjectorCleared(withoutPoll(state)), endsAt: null, call: null, isOver: true };
     case "timer":
       return {
         ...state,
@@ -164,7 +195,11 @@ function applyMove(state: RoomState, move: InstructorCommand, at: number): RoomS
     case "unite": {
       const [first, other] = [move.participant, move.other].map((id) => state.participants.get(id));
       if (first === undefined || other === undefined || first === other) return state;
-      return withoutParticipants(withParticipant(state, mergedParticipants(first, other)), [other.id]);
+      const united = withNamedVotes(withParticipant(state, mergedParticipants(first, other)), (votes) => {
+        const vote = votes.get(first.id) ?? votes.get(other.id);
+        if (vote !== undefined) votes.set(first.id, vote);
+      });
+      return withoutParticipants(united, [other.id]);
     }
     case "step":
       return atStep(state, move.step, at);
@@ -179,16 +214,6 @@ const withProjectorCleared = (state: RoomState): RoomState => ({
   isOver: false,
 });
 
-const withNewQuestion = (state: RoomState, question: AskedQuestion): RoomState => ({
-  ...withProjectorCleared(state),
-  question,
-});
-
-const withQuestion = (state: RoomState, change: Partial<AskedQuestion>): RoomState => ({
-  ...state,
-  question: state.question && { ...state.question, ...change },
-});
-
 function withCall(state: RoomState, place: CourseLocation): RoomState {
   const number = state.calls + 1;
   // Inviting the class to an exercise also releases it.
@@ -197,10 +222,10 @@ function withCall(state: RoomState, place: CourseLocation): RoomState {
 }
 
 const atStep = (state: RoomState, step: number, at: number): RoomState => ({
-  ...withProjectorCleared(state),
-  step,
   // An open question stays open, since participants may still be answering.
-  question: state.question?.isOpen ? state.question : null,
+  ...withProjectorCleared(currentPoll(state)?.isOpen ? state : withoutPoll(state)),
+  step,
+  rehearsedPolls: step === 0 && (state.step > 1 || state.isOver) ? state.polls.length : state.rehearsedPolls,
   // The timer belongs to the step that started it.
   endsAt: step === state.step ? state.endsAt : null,
   call: step === state.step ? state.call : null,

@@ -2,25 +2,35 @@
 import type { AskedQuestion, ChoiceCount, QuestionSummary, RoomView } from "../../lab/host/room.ts";
 import { currentChoice } from "../../lab/shared/cells.ts";
 import { normaliseAnswer } from "../../lab/shared/room-links.ts";
-import type { CourseQuestions } from "../plan.ts";
-import { questionKey, type RoomState } from "./state.ts";
+import type { CourseQuestions, Plan } from "../plan.ts";
+import { askedPolls, currentPoll, isSameQuestion } from "./polls.ts";
+import { questionKey, type Poll, type RoomState } from "./state.ts";
 
 const isFreeText = ({ own }: AskedQuestion): boolean => own?.choices === null;
 
+/** A poll without its votes. */
+export const withoutVotes = ({ votes: _, revealedTo: __, ...question }: Poll): AskedQuestion => question;
+
+const choicesIn = ({ votes }: Poll): readonly string[] => [...votes.values()].map(({ choice }) => choice);
+
 /** The instructor's summary. */
-export function questionSummary(
-  questions: CourseQuestions,
-  { question, participants }: RoomState,
-): QuestionSummary | null {
-  if (question === null) return null;
-  const key = questionKey(question.lesson, question.question);
+export function questionSummary(questions: CourseQuestions, state: RoomState): QuestionSummary | null {
+  const poll = currentPoll(state);
+  if (poll === null) return null;
+  const question = withoutVotes(poll);
   const { own, isOpen } = question;
-  const known = own === null ? questions.get(key) : undefined;
+  const known = own === null ? questions.get(questionKey(poll.lesson, poll.question)) : undefined;
   const offered = own?.choices ?? known?.choices ?? [];
-  const answers = [...participants.values()].flatMap(({ answers }) => answers.get(key) ?? []);
+  const answers = choicesIn(poll);
+  const earlier = askedPolls(state).findLast(
+    (one) => one !== poll && one.votes.size > 0 && isSameQuestion(one, poll),
+  );
+  const countIn = (given: readonly string[], choice: string): number =>
+    given.filter((answer) => currentChoice(answer, known?.formerChoices) === choice).length;
   const counts = offered.map((choice, index) => ({
     choice,
-    count: answers.filter((answer) => currentChoice(answer, known?.formerChoices) === choice).length,
+    count: countIn(answers, choice),
+    ...(earlier && { before: countIn(choicesIn(earlier), choice) }),
     isRight: index === known?.right,
   }));
   return {
@@ -28,6 +38,7 @@ export function questionSummary(
     text: own?.text ?? known?.text ?? "",
     offered,
     answered: answers.length,
+    hadSeenAnswer: [...poll.votes.values()].filter(({ hadSeenAnswer }) => hadSeenAnswer).length,
     choices: isFreeText(question) ? freeAnswers(answers) : isOpen ? null : counts,
     average: isOpen || own?.ends === undefined ? null : averageOf(counts),
   };
@@ -53,13 +64,22 @@ export function questionForRoom(questions: CourseQuestions, state: RoomState): Q
 /** A question of the course, which participants answer without opening its lesson. */
 export function offeredQuestion(
   questions: CourseQuestions,
-  { question }: RoomState,
+  question: AskedQuestion | null,
 ): Pick<RoomView, "inLesson" | "retired"> {
   const known = question && questions.get(questionKey(question.lesson, question.question));
   if (!known) return {};
   const { text, choices, right, isRetired } = known;
   const offered = { text, choices, ...(question.isRightShown && { right: choices[right]! }) };
   return isRetired ? { retired: offered } : { inLesson: offered };
+}
+
+export function heldQuestions(plan: Plan | null, state: RoomState): RoomView["held"] {
+  const planned = (state.isOver ? [] : (plan?.steps.slice(state.step) ?? []))
+    .flatMap(({ place, question }) => (place && question ? { lesson: place.slug, question, own: null } : []))
+    .filter((one) => !askedPolls(state).some((poll) => isSameQuestion(poll, one)));
+  const poll = currentPoll(state);
+  const unrevealed = poll?.own === null && !poll.isRightShown ? [poll] : [];
+  return [...unrevealed, ...planned].map(({ lesson, question }) => ({ lesson, question }));
 }
 
 /** Matches the `maxLength` of the answer field. */
@@ -70,7 +90,7 @@ function freeAnswers(answers: readonly string[]): readonly ChoiceCount[] {
   const short = answers.map((text) => text.slice(0, maxAnswerLength).toWellFormed());
   return [...Map.groupBy(short, normaliseAnswer).values()]
     .map((texts) => ({ choice: texts[0]!, count: texts.length, isRight: false }))
-    .toSorted((a, b) => b.count - a.count);
+    .toSorted((a, b) => b.count - a.count || a.choice.localeCompare(b.choice));
 }
 
 function averageOf(scale: readonly ChoiceCount[]): number | null {

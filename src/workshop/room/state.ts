@@ -1,7 +1,6 @@
 import type {
   AskedQuestion,
   InstructorCommand,
-  CustomQuestion,
   CourseLocation,
   Released,
   SequencedAction,
@@ -20,7 +19,25 @@ export type RoomEvent =
       readonly participant: number;
       readonly report: SequencedAction;
     }
-  | { readonly kind: "moved"; readonly at: number; readonly move: InstructorCommand };
+  | { readonly kind: "moved"; readonly at: number; readonly move: Move };
+
+/** The instructor's command, with its id if the page gave one, or the migration of a room of release 0.6 or earlier. */
+export type Move = (InstructorCommand | { readonly kind: "count answers as votes" }) & {
+  readonly id?: string;
+};
+
+export interface Vote {
+  readonly choice: string;
+  /** Unknown for a vote of release 0.6 or earlier. */
+  readonly hadSeenAnswer?: boolean;
+}
+
+export interface Poll extends AskedQuestion {
+  /** The highest id among those who had joined when its answer was revealed, or 0. */
+  readonly revealedTo: number;
+  /** By participant. */
+  readonly votes: ReadonlyMap<number, Vote>;
+}
 
 export interface LastCheck {
   readonly at: number;
@@ -45,7 +62,11 @@ export interface Participant {
   readonly hand: { readonly question: string; readonly since: number } | null;
   /** The highest sequence number received from each of their pages, used to deduplicate reports. */
   readonly seen: ReadonlyMap<string, number>;
+  /** Whether they have reported anything but anonymous votes. */
+  readonly isActive: boolean;
+  /** Their answers in the lessons, by {@link questionKey}. Their votes are in the polls. */
   readonly answers: ReadonlyMap<string, string>;
+  readonly skipped: ReadonlySet<string>;
   readonly checks: ReadonlyMap<string, LastCheck>;
 }
 
@@ -54,7 +75,15 @@ export interface RoomState {
   readonly participants: ReadonlyMap<number, Participant>;
   /** The number of participants who have ever joined. Ids are never reused. */
   readonly joined: number;
-  readonly question: AskedQuestion | null;
+  readonly polls: readonly Poll[];
+  /** False while the events of release 0.6 or earlier are replayed. */
+  readonly recordsVotes: boolean;
+  /** Whether the last poll is still before the room. */
+  readonly isPollShown: boolean;
+  /** How many polls there had been when the plan was last started over, as after a rehearsal. */
+  readonly rehearsedPolls: number;
+  /** The ids of the latest moves. */
+  readonly moveIds: readonly string[];
   /** When the timer expires. */
   readonly endsAt: number | null;
   /** The number of invitations so far, which is used to number them. */
@@ -73,14 +102,16 @@ export interface RoomState {
   /** Whether new participants may join. */
   readonly isDoorOpen: boolean;
   readonly isOver: boolean;
-  /** The instructor's custom questions, whose ids are their 1-based positions in this list. */
-  readonly ownQuestions: readonly CustomQuestion[];
 }
 
 export const emptyRoom: RoomState = {
   participants: new Map(),
   joined: 0,
-  question: null,
+  polls: [],
+  recordsVotes: false,
+  isPollShown: false,
+  rehearsedPolls: 0,
+  moveIds: [],
   endsAt: null,
   calls: 0,
   call: null,
@@ -92,7 +123,6 @@ export const emptyRoom: RoomState = {
   isCodeShown: false,
   isDoorOpen: true,
   isOver: false,
-  ownQuestions: [],
 };
 
 /** Identifies a question within the course. */

@@ -12,8 +12,15 @@ import type {
   CommonMistake,
 } from "../../lab/host/room.ts";
 import type { Plan, CourseQuestions } from "../plan.ts";
-import { questionForRoom, questionSummary, offeredQuestion } from "./questions.ts";
-import { questionKey, type Participant, type RoomState } from "./state.ts";
+import { askedPolls, currentPoll } from "./polls.ts";
+import {
+  heldQuestions,
+  questionForRoom,
+  questionSummary,
+  offeredQuestion,
+  withoutVotes,
+} from "./questions.ts";
+import { type Participant, type RoomState } from "./state.ts";
 
 /** Settings that are fixed while the server runs. */
 export interface RoomSettings {
@@ -77,11 +84,12 @@ function isInLobby({ plan }: RoomSettings, { step, isOver }: RoomState): boolean
 export const roomFront = (settings: RoomSettings, state: RoomState): PublicRoomInfo => ({
   room: settings.room,
   released: released(settings, state),
+  held: heldQuestions(settings.plan, state),
   isEmpty: state.participants.size === 0,
 });
 
 export function roomView({ settings, state, version, now }: Snapshot, participant: Participant): RoomView {
-  const { question } = state;
+  const poll = currentPoll(state);
   const step = settings.plan?.steps[state.step];
   const choices = questionForRoom(settings.questions, state)?.choices;
   return {
@@ -91,10 +99,11 @@ export function roomView({ settings, state, version, now }: Snapshot, participan
     name: participant.name,
     id: participant.id,
     left: timeLeft(state, now),
-    question,
-    answer: (question && participant.answers.get(questionKey(question.lesson, question.question))) ?? null,
-    ...offeredQuestion(settings.questions, state),
-    answers: choices?.map(({ choice, count }) => ({ choice, count })) ?? null,
+    held: heldQuestions(settings.plan, state),
+    question: poll && withoutVotes(poll),
+    answer: poll?.votes.get(participant.id)?.choice ?? null,
+    ...offeredQuestion(settings.questions, poll),
+    answers: choices?.map(({ isRight: _, ...counts }) => counts) ?? null,
     call: state.call,
     present: currentLocation(settings, state),
     pause: step && step.place === null ? step.title : null,
@@ -149,16 +158,18 @@ export function instructorView(snapshot: Snapshot): Omit<InstructorView, "projec
       progress,
       ...(participant.round !== undefined && { round: participant.round }),
       joinedMinutesAgo: Math.floor((now - participant.joinedAt) / minute),
-      isIdle: participant.seen.size === 0,
+      isIdle: !participant.isActive,
     };
   });
   return {
     ...overallView(snapshot),
     isDoorOpen: state.isDoorOpen,
+    calls: state.calls,
     participants,
     places: groupByLocation(everybody, plan),
     question: questionSummary(settings.questions, state),
     ideas: commonMistakes(settings, everybody),
+    asked: askedPolls(state).map(({ lesson, question, own }) => ({ lesson, question, own })),
     plan: plan && {
       title: plan.title,
       steps: plan.steps,

@@ -58,7 +58,7 @@ export async function fillRoom(folder: string): Promise<readonly string[]> {
     await reportAction(nth, nth === 19 ? 9 : 2, { kind: "moved", place });
     if (nth !== 6) {
       const choice = own.choices[nth % 7 === 0 ? 0 : nth % 4 === 1 ? 2 : 1]!;
-      await reportAction(nth, nth === 19 ? 9 : 1, { kind: "answered", lesson: "", question: "1", choice });
+      await reportAction(nth, nth === 19 ? 9 : 1, { kind: "voted", poll: 1, choice });
     }
   }
   const check = { kind: "checked", exercise: "acceptor", points: 4, of: 13 } as const;

@@ -52,8 +52,8 @@ describe("a workshop on three screens: instructor, projector and phone", needs(w
         post("reports", { reports: [{ page: "p", number: ++sent, deed }] }, others[nth]),
       ),
     );
-  const othersSay = async (lesson: string, question: string, choices: readonly string[]) =>
-    othersDo(choices.map((choice) => ({ kind: "chose", lesson, question, choice })));
+  const othersVote = async (poll: number, choices: readonly string[]) =>
+    othersDo(choices.map((choice) => ({ kind: "voted", poll, choice })));
   const press = async (name: string | RegExp, page = instructor) =>
     page.getByRole("button", { name, exact: true }).first().click();
   const shows = async (page: Page | Locator, text: string | RegExp) => page.getByText(text).first().waitFor();
@@ -115,7 +115,7 @@ describe("a workshop on three screens: instructor, projector and phone", needs(w
 
   it("marks the right answer for the instructor, and then on the projector", async () => {
     await press(/^Ask the question/);
-    await othersSay("01-bmc-meeting", "ask-agree", ["all three", "all three", "only termination"]);
+    await othersVote(1, ["all three", "all three", "only termination"]);
     await phone.locator(".room-bar").getByRole("radio", { name: "all three" }).check();
     await press("Show it in the lesson", phone);
     await phone
@@ -174,7 +174,7 @@ describe("a workshop on three screens: instructor, projector and phone", needs(w
     expect(await phone.getByText(/click(ing)? a choice/i).count()).toBe(0);
     await phone.getByLabel("A quorum in one word?").fill("Majority");
     await press("Send", phone);
-    await othersSay("", "1", ["majority", "idiots", "w".repeat(2_000), "overlap"]);
+    await othersVote(3, ["majority", "idiots", "w".repeat(2_000), "overlap"]);
     await shows(instructor, /5 of \d answered/);
     await instructor.getByLabel("Show “idiots”").uncheck();
     await allFit();
@@ -195,7 +195,7 @@ describe("a workshop on three screens: instructor, projector and phone", needs(w
     await press("Dismiss the results");
     await press(/^Ask the question/);
     await shows(instructor, /0 of \d answered/);
-    await othersSay("", "2", ["intersection", "fools"]);
+    await othersVote(4, ["intersection", "fools"]);
     await shows(instructor, /2 of \d answered/);
     await press("Close the question");
     await shows(instructor, "Show the ticked answers");
@@ -260,7 +260,7 @@ describe("a workshop on three screens: instructor, projector and phone", needs(w
     await press(/^Ask the question/);
     await shows(phone, "without your name");
     await phone.getByRole("radio", { name: "5 (clear)" }).check();
-    await othersSay("", "3", ["2"]);
+    await othersVote(5, ["2"]);
     await shows(instructor, /2 of \d answered/);
     await allFit();
     await press("Close the question and show the answers");
@@ -269,6 +269,7 @@ describe("a workshop on three screens: instructor, projector and phone", needs(w
 
   it("ends with downloads of the results and of each participant's work", async () => {
     await press("Next: end the workshop");
+    await press("Really end it");
     await shows(projector, "Take your work home");
     for (const [page, name, part] of [
       [phone, "Save all work to a file", "Math.floor(count / 2) + 1"],

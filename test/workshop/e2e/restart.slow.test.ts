@@ -1,5 +1,3 @@
-import { spawn, type ChildProcess } from "node:child_process";
-import { once } from "node:events";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -14,8 +12,8 @@ import {
   whyNoBrowser,
   withoutOfflineCache,
 } from "../../support/browser.ts";
-import { program } from "../../support/program.ts";
 import { needs } from "../../support/needs.ts";
+import { Server } from "./server.ts";
 
 const course = join(import.meta.dirname, "../../../docs/example-course");
 
@@ -42,38 +40,6 @@ steps:
 
 /** Two answer before the server is killed and two while it is down. cluster.slow.test.ts has a full room. */
 const names = Array.from({ length: 4 }, (_, nth) => `Laptop ${nth + 1}`);
-
-/** The command as the instructor starts it, so that it can be killed like one. */
-class Server {
-  readonly #folder: string;
-  #process: ChildProcess | undefined;
-  address = "";
-  code = "";
-  instructor = "";
-
-  constructor(folder: string) {
-    this.#folder = folder;
-  }
-
-  async start(...flags: readonly string[]): Promise<void> {
-    const given = ["workshop", "--data", join(this.#folder, "room"), ...flags];
-    const child = spawn(process.execPath, [program, ...given], { stdio: ["ignore", "pipe", "inherit"] });
-    this.#process = child;
-    let said = "";
-    for await (const part of child.stdout.setEncoding("utf8")) {
-      said += part as string;
-      if (said.includes("Press Ctrl-C")) break;
-    }
-    [this.address = "", this.instructor = ""] = said.match(/http\S+/g) ?? [];
-    this.code = /type the code +(\S+)/.exec(said)?.[1] ?? `The command has said: ${said}`;
-  }
-
-  async kill(): Promise<void> {
-    if (this.#process === undefined || this.#process.exitCode !== null || this.#process.killed) return;
-    this.#process.kill("SIGKILL");
-    await once(this.#process, "exit");
-  }
-}
 
 /** Notes each error that the page shows, however short: a later look would miss it. */
 function noteErrors(): void {
@@ -246,7 +212,7 @@ describe("a workshop whose server is killed and restarted", needs(whyNoBrowser),
     await instructor.getByText("2 people").waitFor();
     const checked = (await results()).filter(({ exercise }) => exercise === "tickets");
     const points = checked.map(({ participant, points: got, of }) => `${participant}: ${got} of ${of}`);
-    expect(points.toSorted()).toEqual(["Laptop 1: 3 of 3", "Laptop 2: 1 of 3", "Laptop 3: 1 of 3"]);
+    expect(points.toSorted()).toEqual(["Laptop 1: 10 of 10", "Laptop 2: 0 of 10", "Laptop 3: 0 of 10"]);
   });
 
   it("shows no error to any participant", async () => {

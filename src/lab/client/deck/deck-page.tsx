@@ -15,6 +15,7 @@ import { Clicker } from "./clicker.ts";
 import { keyHandler, type Command } from "./keys.ts";
 import { openNotes } from "./notes.tsx";
 import { openDeck } from "./open.ts";
+import { roomPoll } from "./poll.tsx";
 import { SlideBody, type Material } from "./slide-view.tsx";
 import type { Talk } from "./talk.ts";
 import { Line } from "./words.tsx";
@@ -43,7 +44,7 @@ function Deck({ talk, material }: DeckProps) {
   useEffect(() => prepareKnobs(talk, material), [slide, talk.hasBegun.value]);
   useEffect(() => () => material.knobRuns.close(), []);
   const cell = cellWithKnobs(slide, material);
-  const status = clicker.status.value;
+  const status = roomPoll.value?.status ?? clicker.status.value;
   return (
     <main class="deck" data-blank={talk.isBlank} data-projected={isProjected()}>
       <OnScreen>
@@ -133,7 +134,8 @@ function joinProjector(talk: Talk): (command: Command) => void {
   const { post, send } = joinScreen((message) => {
     if (message.kind === "instructor" && message.isOpen) post({ kind: "cue", cue: talk.cue });
     if (message.kind === "open") talk.open(message.anchor);
-    if (message.kind !== "turn") return;
+    if (message.kind === "poll") roomPoll.value = message.poll;
+    if (message.kind !== "turn" || message.command.kind === "blank") return;
     const { command, bounds } = message;
     if (!talk.run(command, bounds) && "by" in command) post({ kind: "edge", by: command.by });
   });

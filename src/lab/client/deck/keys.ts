@@ -35,7 +35,7 @@ const commands: Readonly<Record<string, Command>> = {
 
 /** Null if the key means nothing, or belongs to the browser or to the focused control. */
 export function commandOf(event: KeyboardEvent): Command | null {
-  const { key, altKey, ctrlKey, metaKey, shiftKey } = event;
+  const { key, code, altKey, ctrlKey, metaKey, shiftKey } = event;
   if (altKey || ctrlKey || metaKey) return null;
   // The element may be in the window of the notes, so `instanceof` would not know it.
   const { localName = "" } = event.composedPath()[0] as Partial<Element>;
@@ -45,7 +45,9 @@ export function commandOf(event: KeyboardEvent): Command | null {
   // The case of a letter says nothing, because Caps Lock inverts it.
   const name = key.length === 1 ? key.toUpperCase() : key;
   if ((shiftKey ? /^[A-Z1-9]$/ : /^[1-9]$/).test(name)) return { kind: "choose", key: name };
-  return shiftKey && key === " " ? commands["PageUp"]! : (commands[name] ?? null);
+  if (shiftKey && key === " ") return commands["PageUp"]!;
+  // A clicker sends the position of a key, to which another keyboard layout gives another character.
+  return commands[name] ?? (!shiftKey && (code === "KeyB" || code === "Period") ? { kind: "blank" } : null);
 }
 
 /** Passes each command on. F5 fills the screen instead of reloading the page, since a clicker sends it to start a talk. */

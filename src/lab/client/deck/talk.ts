@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { findSlide, shownOn, type Slide } from "../../shared/deck/slide.ts";
+import { findSlide, isPicture, shownOn, type Slide } from "../../shared/deck/slide.ts";
 import type { Bounds, Cue } from "./channel.ts";
 import { Clicker } from "./clicker.ts";
 import type { Command, Direction } from "./keys.ts";
@@ -66,10 +66,12 @@ export class Talk {
     return {
       lesson: this.lesson,
       position: `${counted.indexOf(slide) + 1} / ${counted.length}`,
-      title: slide.title,
+      id: slide.id,
+      title: headlineOf(slide),
       headings: slide.headings,
       notes: slide.notes,
       poll: shownOn(slide, "poll")?.cell ?? null,
+      hasFigure: slide.content.kind === "written" && slide.content.parts.some(isPicture),
       next: this.next ? headlineOf(this.next) : null,
     };
   }

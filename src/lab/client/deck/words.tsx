@@ -1,10 +1,11 @@
 /** The slides that have only text. */
 import { highlightCode, type Attachments } from "../../../kernel/ipynb/browser.ts";
-import type { Content } from "../../shared/deck/slide.ts";
+import { letterOf, type Content } from "../../shared/deck/slide.ts";
+import { tallyText } from "../../shared/room-links.ts";
 import { renderLine, renderProse } from "../lesson/prose.ts";
 import { canvas, Fit } from "./canvas.tsx";
 import { useBeats, type Clicker } from "./clicker.ts";
-import { Poll } from "./poll.tsx";
+import { Poll, roomPoll } from "./poll.tsx";
 
 type Props<Kind> = Extract<Content, { readonly kind: Kind }> & {
   readonly clicker: Clicker;
@@ -72,5 +73,34 @@ export function Question({ question: { text, choices, right }, clicker }: Props<
         isRight: beat === 1 && index === right,
       }))}
     />
+  );
+}
+
+/** The choices of a written slide's poll, with the room's votes if it is being asked. */
+export function Choices({
+  question,
+  isAnswered,
+}: Pick<Props<"poll">, "question"> & { readonly isAnswered: boolean }) {
+  const votes = roomPoll.value?.choices;
+  const total = votes?.reduce((sum, { count }) => sum + count, 0) || 1;
+  return (
+    <ol class="choices">
+      {question.choices.map((choice, index) => {
+        const vote = votes?.[index];
+        const isRight = roomPoll.value ? vote?.isRight === true : isAnswered && index === question.right;
+        return (
+          <li
+            key={index}
+            data-right={isRight}
+            style={{ "--share": `${(100 * (vote?.count ?? 0)) / total}%` }}
+          >
+            <b>{letterOf(index)}</b>
+            <Line text={choice} />
+            {vote && <b class="votes">{tallyText(vote.count, vote.before)}</b>}
+            <strong>{isRight && "✓"}</strong>
+          </li>
+        );
+      })}
+    </ol>
   );
 }

@@ -3,11 +3,11 @@ import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import { highlightCode } from "../../../kernel/ipynb/browser.ts";
 import type { Excerpt } from "../../shared/deck/excerpt.ts";
-import { isPicture, letterOf, type Content, type Part, type Picture } from "../../shared/deck/slide.ts";
+import { isPicture, type Content, type Part, type Picture } from "../../shared/deck/slide.ts";
 import { Fit } from "./canvas.tsx";
 import { Clicker, useBeats } from "./clicker.ts";
 import { Heading } from "./heading.tsx";
-import { Line, Prose, Title } from "./words.tsx";
+import { Choices, Prose, Title } from "./words.tsx";
 
 type WrittenProps = Extract<Content, { readonly kind: "written" }> & {
   readonly clicker: Clicker;
@@ -103,15 +103,7 @@ function Said({ part, isReached, isRestated }: SaidProps) {
       return (
         <div class="poll">
           {!isRestated && <Prose class="aside" text={part.question.text} />}
-          <ol class="choices">
-            {part.question.choices.map((choice, index) => (
-              <li key={index} data-right={isReached && index === part.question.right}>
-                <b>{letterOf(index)}</b>
-                <Line text={choice} />
-                <strong>{isReached && index === part.question.right && "✓"}</strong>
-              </li>
-            ))}
-          </ol>
+          <Choices question={part.question} isAnswered={isReached} />
         </div>
       );
   }

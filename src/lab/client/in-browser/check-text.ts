@@ -53,7 +53,7 @@ function failureFile(slug: string): FailureFile {
 }
 
 /** Judges a solution in a fresh worker. */
-async function checkText(
+export async function checkText(
   slug: string,
   text: string,
   start: () => Worker,

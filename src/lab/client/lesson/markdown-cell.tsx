@@ -12,7 +12,7 @@ import { editCell } from "./commands.ts";
 import { explainTerm, withTerms } from "./terms.ts";
 import { QuestionForm } from "../question/question-form.tsx";
 import { letterOf } from "../../shared/deck/slide.ts";
-import { answerTo, commit, heldQuestion, settlingCells } from "../question/settling.ts";
+import { answerTo, commit, heldIn, settlingCells, type HeldQuestion } from "../question/settling.ts";
 
 interface Props extends CellProps<ProseCellModel> {
   readonly headings: readonly Heading[];
@@ -22,8 +22,7 @@ interface Props extends CellProps<ProseCellModel> {
 /** A text cell, which is rendered unless the learner chooses to edit it. */
 export function MarkdownCell({ cell, model, headings, hidden }: Props) {
   // The source of a question contains its answer.
-  if (cell.isEditing.value && heldQuestion.value?.cell !== cell.id)
-    return <TextEditor cell={cell} model={model} />;
+  if (cell.isEditing.value && !heldIn(model, cell)) return <TextEditor cell={cell} model={model} />;
   return <RenderedText cell={cell} model={model} headings={headings} hidden={hidden} />;
 }
 
@@ -110,8 +109,9 @@ function QuestionView({
   model,
 }: CellProps<ProseCellModel> & { readonly question: Question }) {
   const answer = answerTo(cell);
-  const isHeld = heldQuestion.value?.cell === cell.id;
-  const vote = isHeld ? heldQuestion.value!.choose : null;
+  const held = heldIn(model, cell);
+  const isHeld = held !== undefined;
+  const vote = held?.poll?.choose ?? null;
   const shown = cell.shownQuestion.value ?? question;
   const choices = question.choices.map(
     (choice, index) => `${isHeld ? `**${letterOf(index)}** ` : ""}${shown.choices[index] ?? choice}`,
@@ -121,7 +121,9 @@ function QuestionView({
       name={cell.id}
       lang={cell.shown.value === cell.source.value ? undefined : hinglish}
       question={{ ...shown, choices, right: question.right }}
-      chosen={question.choices.indexOf(answer?.choice ?? cell.choice.value ?? "")}
+      chosen={question.choices.indexOf(
+        (isHeld ? held.poll?.vote : (answer?.choice ?? cell.choice.value)) ?? "",
+      )}
       choose={(index) =>
         vote ? vote(question.choices[index]!) : model.choose(cell, question.choices[index]!)
       }
@@ -133,16 +135,20 @@ function QuestionView({
     >
       {isHeld && (
         <p role="status" class="asked-in-room">
-          {vote === null
-            ? "The poll is closed. The instructor will reveal the answer."
-            : answer
-              ? "This is your answer. You can change it until the question is closed."
-              : "The poll is open. Click your answer."}
+          {pollStatus(held)}
         </p>
       )}
       {answer?.isSettled === false && !isHeld && <RunNext cell={cell} model={model} />}
     </QuestionForm>
   );
+}
+
+function pollStatus({ poll }: HeldQuestion): string {
+  if (poll === null) return "The instructor will put this question to the room.";
+  if (poll.choose === null) return "The poll is closed. The instructor will reveal the answer.";
+  return poll.vote === null
+    ? "The poll is open. Click your answer."
+    : "This is your answer. You can change it until the question is closed.";
 }
 
 function RunNext({ cell, model }: CellProps<ProseCellModel>) {

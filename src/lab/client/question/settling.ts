@@ -97,19 +97,28 @@ const hasRun = (cell: CodeCellModel): boolean => cell.run.value.kind === "finish
 const hasStoredResult = (cell: CodeCellModel): boolean =>
   showsStored(cell) && cell.storedCaveat.value !== "uses your code";
 
-/** The question of a workshop poll. Its answer stays hidden until the instructor reveals it or dismisses the poll. */
-interface HeldQuestion {
+/** A question of a workshop's poll. Its answer stays hidden until the instructor reveals it or dismisses the poll. */
+export interface HeldQuestion {
+  readonly lesson: string;
   /** The id of its cell. */
   readonly cell: string;
-  /** Sends a vote to the server. Every click is sent, and the last one counts. Null once the poll is closed. */
-  readonly choose: ((choice: string) => void) | null;
+  /** Null while the poll is only planned. */
+  readonly poll: {
+    readonly vote: string | null;
+    /** Sends a vote to the server. Every click is sent, and the last one counts. Null once the poll is closed. */
+    readonly choose: ((choice: string) => void) | null;
+  } | null;
 }
 
-/** Null outside of workshops. */
-export const heldQuestion = signal<HeldQuestion | null>(null);
+/** Empty outside of workshops. */
+export const heldQuestions = signal<readonly HeldQuestion[]>([]);
+
+export const heldIn = ({ slug }: Pick<LessonModel, "slug">, { id }: CellModel): HeldQuestion | undefined =>
+  heldQuestions.value.find(({ lesson, cell }) => lesson === slug && cell === id);
 
 /** The latest vote in a poll. It can be cast in the room's bar or in the lesson, and both show it. */
 export const roomVote = signal<{
+  readonly poll: number;
   readonly lesson: string;
   readonly cell: string;
   readonly choice: string;

@@ -9,16 +9,16 @@ import { outlineOf } from "../lesson/prose.ts";
 import { hasFailed, isEdited, isLearnerCell, type CellModel } from "../model/cell.ts";
 import { isPlayed } from "../model/games.ts";
 import type { LessonModel } from "../model/lesson.ts";
-import { answerTo, heldQuestion } from "./settling.ts";
+import { answerTo, heldIn } from "./settling.ts";
 
 /** Tracks what an open lesson hides, by the rule in shared/spoilers.ts. It never hides the learner's own work. */
 export class Spoilers {
-  readonly #model: Pick<LessonModel, "cells" | "isOwn">;
+  readonly #model: Pick<LessonModel, "cells" | "isOwn" | "slug">;
   /** The ids of the cells that links have led to. */
   readonly #linked = signal<ReadonlySet<string>>(new Set());
   readonly #hidden = computed(() => this.#find());
 
-  constructor(model: Pick<LessonModel, "cells" | "isOwn">, anchor: string | null = null) {
+  constructor(model: Pick<LessonModel, "cells" | "isOwn" | "slug">, anchor: string | null = null) {
     this.#model = model;
     this.follow(anchor);
   }
@@ -75,9 +75,10 @@ export class Spoilers {
       const isReached = isLinked && source.startsWith("#");
       return { role, source, isOpen: false, isReached, isSpoiler: cell.kind !== "code" && cell.isSpoiler };
     }
-    const isHeld = heldQuestion.value?.cell === cell.id;
+    const held = heldIn(this.#model, cell);
+    const isHeld = held !== undefined;
     const isDone = cell.isRevealed.value || (cell.kind === "code" ? isPlayed(cell) : answerTo(cell) !== null);
-    const isReached = isDone || isHeld || isLinked;
+    const isReached = isDone || Boolean(held?.poll) || isLinked;
     const isWonElsewhere =
       cell.kind === "code" && cell.level !== null && isLevelWon(levelResults.value, cell.level);
     return { role, source, isOpen: isHeld || !(isDone || isWonElsewhere), isReached, isHeld };

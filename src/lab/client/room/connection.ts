@@ -89,5 +89,11 @@ function onWake(wake: () => void): () => void {
 const either = (first: AbortSignal, second: AbortSignal | undefined): AbortSignal =>
   second ? AbortSignal.any([first, second]) : first;
 
-/** The sessionStorage key that marks a tab, with its frames, once the room has accepted it as the instructor's or the projector's. */
+/** Where a tab, with its frames, keeps the instructor's or the projector's key in sessionStorage, once the room has accepted it. */
 export const presenterMark = "paxoslab:room:presenter";
+
+/** 192 random bits. `crypto.randomUUID` is missing over plain HTTP. */
+export const randomKey = (): string =>
+  Array.from(crypto.getRandomValues(new Uint32Array(6)), (part) => part.toString(36).padStart(7, "0")).join(
+    "",
+  );

@@ -18,7 +18,7 @@ import {
 import { Lecture, startLecture } from "./instructor/lecture.tsx";
 import { People } from "./instructor/people.tsx";
 import { QuestionPanel } from "./instructor/question.tsx";
-import { MoveButton, downloadResults, instructor, move } from "./instructor/moves.tsx";
+import { MoveButton, Pending, downloadResults, instructor } from "./instructor/moves.tsx";
 import type { CourseLocation } from "../../host/room-requests.ts";
 import "@fontsource-variable/source-serif-4/opsz.css";
 import "@fontsource-variable/source-sans-3/wght.css";
@@ -42,6 +42,7 @@ function InstructorPage() {
           {problem}
         </p>
       )}
+      <Pending />
       {view && <Bar view={view} />}
       {view && (
         <main>
@@ -89,7 +90,7 @@ function Bar({ view }: InstructorProps) {
       <span class="tools">
         <TimeLeft left={view.left} />
         <Timer view={view} />
-        {place && <InviteButton place={place} />}
+        {place && <InviteButton place={place} calls={view.calls} />}
         <a class="button strong" href={`${homeUrl}projector/#${view.projectorKey}`} target="projector">
           Projector
         </a>
@@ -102,23 +103,22 @@ function Bar({ view }: InstructorProps) {
 const confirmationMs = 4_000;
 
 /** Invites all participants to a section or exercise. */
-function InviteButton({ place }: { readonly place: CourseLocation }) {
-  const [calledAt, setCalledAt] = useState<number | null>(null);
+function InviteButton({ place, calls }: { readonly place: CourseLocation; readonly calls: number }) {
+  /** The room's count of invitations when the last confirmation ended. */
+  const [known, setKnown] = useState(calls);
   useEffect(() => {
-    if (calledAt === null) return;
-    const timer = setTimeout(() => setCalledAt(null), confirmationMs);
+    const timer = setTimeout(() => setKnown(calls), confirmationMs);
     return () => clearTimeout(timer);
-  }, [calledAt]);
-  useEffect(() => setCalledAt(null), [place.title]);
-  const press = () => {
-    move({ kind: "call", place });
-    setCalledAt(performance.now());
-  };
+  }, [calls]);
+  useEffect(() => setKnown(calls), [place.title]);
+  const isSent = calls > known;
   return (
     <>
-      <Button onClick={press}>{calledAt === null ? "Bring everyone here" : "Invitation sent ✓"}</Button>
+      <MoveButton does={{ kind: "call", place }}>
+        {isSent ? "Invitation sent ✓" : "Bring everyone here"}
+      </MoveButton>
       <span class="visually-hidden" role="status">
-        {calledAt !== null && "Invitation sent."}
+        {isSent && "Invitation sent."}
       </span>
     </>
   );

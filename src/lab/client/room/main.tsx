@@ -7,10 +7,10 @@ import type { PageHost } from "../../host/host.ts";
 import type { ExerciseSummary, LessonCell } from "../../host/lessons.ts";
 import { locationUrl, exerciseUrl, homeUrl, isPresenting, lessonSlugIn } from "../address.ts";
 import { Lobby, WardPage } from "../evening/in-room.tsx";
-import { heldQuestion, roomVote } from "../question/settling.ts";
+import { heldQuestions, roomVote } from "../question/settling.ts";
 import { store } from "../site/lessons.ts";
 import { startSite } from "../site/start-site.ts";
-import { siteHost } from "../site/site-host.ts";
+import { prepareCheck, siteHost } from "../site/site-host.ts";
 import type { Gate } from "../start.tsx";
 import { showInCorner } from "../ui/corner-notice.ts";
 import { Header } from "../ui/header.tsx";
@@ -18,9 +18,9 @@ import { navigate, Link } from "../ui/controls.tsx";
 import { useHost, useLoaded, BarePage } from "../ui/loading.tsx";
 import { currentLocation } from "../ui/reading-position.ts";
 import { RoomBar } from "./bar.tsx";
-import { presenterMark } from "./connection.ts";
+import { presenterMark, room } from "./connection.ts";
 import { Member } from "./member.ts";
-import { vote } from "./question.tsx";
+import { castIn, vote } from "./question.tsx";
 import { SharedWork } from "./shared-work.ts";
 import "../style/room.css";
 
@@ -30,8 +30,17 @@ const debounceMs = 2_000;
 const prefetchDelayMs = 3_000;
 
 // The entry point for participants: the static course site, connected to the room. Slides have nobody to connect.
-if (isPresenting() && sessionStorage.getItem(presenterMark) !== null) startSite(siteHost);
+const presenterKey = sessionStorage.getItem(presenterMark);
+if (isPresenting() && presenterKey !== null) startSite(withSlides(siteHost, presenterKey));
 else enterRoom(new Member());
+
+function withSlides(host: PageHost, key: string): PageHost {
+  const slides = async (slug: string): Promise<string | null> => {
+    const path = `/room/slides/${encodeURIComponent(slug)}`;
+    return (await room.request<{ readonly markdown: string | null }>("GET", path, { key })).markdown;
+  };
+  return { ...host, slides };
+}
 
 function enterRoom(member: Member): void {
   const work = new SharedWork(member, store);
@@ -73,17 +82,19 @@ function reportLocations(member: Member): void {
 
 function holdQuestions(member: Member): void {
   effect(() => {
-    const asked = member.view.value?.question;
-    heldQuestion.value =
-      asked && !asked.isRightShown
-        ? { cell: asked.question, choose: asked.isOpen ? (choice) => vote(member, asked, choice) : null }
-        : null;
+    const { question: asked, answer = null } = member.view.value ?? {};
+    heldQuestions.value = member.held.map(({ lesson, question: cell }) => {
+      if (asked?.lesson !== lesson || asked.question !== cell) return { lesson, cell, poll: null };
+      const choose = asked.isOpen ? (choice: string) => vote(member, asked, choice) : null;
+      return { lesson, cell, poll: { vote: (asked.isOpen ? castIn(asked) : null) ?? answer, choose } };
+    });
   });
 }
 
 /** A vote is also the learner's answer in the lesson. The lesson's page records it if it is open, and otherwise this does. */
 function recordVotes(work: SharedWork): void {
-  const record = async ({ lesson, cell: id, choice }: NonNullable<typeof roomVote.value>): Promise<void> => {
+  const record = async (cast: NonNullable<typeof roomVote.value>): Promise<void> => {
+    const { lesson, cell: id, choice } = cast;
     const { revision, cells } = await siteHost.lesson(lesson);
     const isOpen = (cell: LessonCell): boolean =>
       cell.id === id && cell.kind !== "code" && !cell.answer?.isSettled;
@@ -92,7 +103,7 @@ function recordVotes(work: SharedWork): void {
       isOpen(cell) ? { ...cell, answer: { choice, isSettled: false } } : cell,
     );
     const { kind } = await siteHost.saveLesson(lesson, { revision, cells: answered });
-    return kind === "saved" ? work.changed() : record({ lesson, cell: id, choice });
+    return kind === "saved" ? work.changed() : record(cast);
   };
   const queue = new SerialQueue();
   roomVote.subscribe((cast) => {
@@ -186,11 +197,15 @@ function inRoom(host: PageHost, member: Member, work: SharedWork): PageHost {
   let reportedRound = 0;
   const reportAnswers = (lesson: string, cells: readonly LessonCell[]): void => {
     for (const cell of cells) {
-      const answer = cell.kind === "code" ? undefined : cell.answer;
-      const key = `${lesson} ${cell.id}`;
-      if (answer === undefined || reported.has(key)) continue;
+      if (cell.kind === "code") continue;
+      const about = { lesson, question: cell.id };
+      const deed = cell.answer
+        ? ({ kind: "answered", ...about, choice: cell.answer.choice } as const)
+        : cell.isRevealed && ({ kind: "skipped", ...about } as const);
+      const key = `${deed?.kind} ${lesson} ${cell.id}`;
+      if (deed === undefined || reported.has(key)) continue;
       reported.add(key);
-      member.report({ kind: "answered", lesson, question: cell.id, choice: answer.choice });
+      member.report(deed);
     }
   };
   const thenSync = async <T,>(change: Promise<T>): Promise<T> => {
@@ -201,6 +216,12 @@ function inRoom(host: PageHost, member: Member, work: SharedWork): PageHost {
   return {
     ...host,
     isDeckClosed: true,
+    async exercise(slug) {
+      const exercise = await host.exercise(slug);
+      // A failure is reported by the first real check.
+      void Promise.allSettled([prepareCheck(slug)]).then(() => performance.mark("check prepared"));
+      return exercise;
+    },
     async saveLesson(slug, save) {
       reportAnswers(slug, save.cells);
       return thenSync(host.saveLesson(slug, save));

@@ -15,11 +15,16 @@ import { codeIn, keyIn, personalLink } from "../../shared/room-links.ts";
 import { storeJson, loadJson } from "../model/browser-store.ts";
 import { until } from "../model/until.ts";
 import { isUnauthorized } from "../server.ts";
-import { pause, requestIdempotent, requestOnce } from "./connection.ts";
+import { pause, randomKey, requestIdempotent, requestOnce } from "./connection.ts";
 
 /** The localStorage keys for the participant's access key and for the reports that await acknowledgement. */
 const keyName = "paxoslab:room:key";
 const outboxName = "paxoslab:room:outbox";
+/** The localStorage key for the access key of a request to join that has had no reply. */
+const joiningName = "paxoslab:room:joining";
+/** The localStorage key for the last known held questions, so that a reload shows no answer before the room has responded. */
+const heldName = "paxoslab:room:held";
+const heldSchema = array(object({ lesson: string(), question: string() }));
 /** The localStorage key for the last known list of released exercises and solutions. */
 const openName = "paxoslab:room:open";
 const openSchema = object({
@@ -54,7 +59,7 @@ export class Member {
   readonly isOnline = signal(true);
   /** The number of reports in the outbox. */
   readonly unsent = signal(0);
-  readonly #page = crypto.getRandomValues(new Uint32Array(3)).join("-");
+  readonly #page = randomKey().slice(0, 21);
   #count = 0;
   #isSending = false;
 
@@ -86,12 +91,19 @@ export class Member {
    * @throws Error with a message for the participant.
    */
   async join(request: JoinRequest): Promise<CourseLocation | null | "taken"> {
-    const answer = await requestOnce<Joined | NameTaken>("POST", "/room/join", { body: request });
+    const body = { ...request, key: localStorage.getItem(joiningName) ?? randomKey() };
+    localStorage.setItem(joiningName, body.key);
+    const answer = await requestOnce<Joined | NameTaken>("POST", "/room/join", { body });
+    localStorage.removeItem(joiningName);
     if ("isTaken" in answer) return "taken";
     const { key, present } = answer;
     localStorage.setItem(keyName, key);
     this.hasJoined.value = true;
     return present;
+  }
+
+  get held(): RoomView["held"] {
+    return (this.view.value ?? this.front.value)?.held ?? loadJson(heldName, heldSchema) ?? [];
   }
 
   /** Whether this participant may open an exercise or a solution; undefined while that is unknown. */
@@ -145,6 +157,7 @@ export class Member {
         if (view.id !== (this.view.peek()?.id ?? view.id)) location.reload();
         this.view.value = view;
         storeJson(openName, { key: this.key, released: view.released, further: view.further });
+        storeJson(heldName, view.held);
         if (!this.isOnline.peek()) void this.send();
         this.isOnline.value = true;
         delay = backoffMs.first;

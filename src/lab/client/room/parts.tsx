@@ -36,13 +36,11 @@ interface Followed<View> {
  * not send to servers.
  *
  * @param throttleMs - The delay between requests, which throttles updates from a busy room.
- * @param sent - Resolves when the room has received all of this page's moves.
  */
 export function follow<View extends OverallView>(
   page: string,
   path: string,
   throttleMs: number,
-  sent?: () => Promise<unknown>,
 ): Followed<View> {
   const keyName = `paxoslab:room:${page}`;
   const key = location.hash.slice(1) || (sessionStorage.getItem(keyName) ?? "");
@@ -54,11 +52,10 @@ export function follow<View extends OverallView>(
   const poll = async (): Promise<void> => {
     try {
       const shown = view.value;
-      await sent?.();
       const latest = await requestIdempotent<View>("GET", `${path}?after=${shown?.version ?? 0}`, { key });
-      // Discard a response that may predate an optimistic update, because it would undo that update.
+      // Discard a response that may be older than the view with which the room has confirmed a move.
       if (view.value !== shown) return await poll();
-      sessionStorage.setItem(presenterMark, "yes");
+      sessionStorage.setItem(presenterMark, key);
       view.value = latest;
       problem.value = null;
       setTimeout(() => void poll(), throttleMs);

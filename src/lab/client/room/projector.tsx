@@ -1,13 +1,15 @@
-import { signal } from "@preact/signals";
+import { computed, effect, signal } from "@preact/signals";
 import { render } from "preact";
-import type { ProjectorView, QuestionSummary } from "../../host/room.ts";
+import { useMemo, useState } from "preact/hooks";
+import type { CourseLocation, ProjectorView, QuestionSummary } from "../../host/room.ts";
 import { locationUrl, exerciseUrl } from "../address.ts";
 import { ReadOnlyCode } from "../editor/read-only-code.tsx";
 import { GameOnProjector } from "../evening/screens.tsx";
 import { OnScreen } from "../deck/canvas.tsx";
-import { joinScreen } from "../deck/channel.ts";
+import { joinScreen, type Cue } from "../deck/channel.ts";
 import { keyHandler } from "../deck/keys.ts";
 import { Poll } from "../deck/poll.tsx";
+import { useListeners } from "../ui/hooks.ts";
 import { Choice, Marked, ResumeTime, TimeLeft } from "./widgets.tsx";
 import { follow, HowToJoin } from "./parts.tsx";
 import "@fontsource-variable/source-serif-4/opsz.css";
@@ -23,11 +25,36 @@ import "../style/deck.css";
 /** The projector page follows the instructor automatically. Its key grants access to nothing else. */
 const { key, view, problem } = follow<ProjectorView>("projector", "/room/projector", 250);
 
-const isBlank = signal(false);
-const { post, send } = joinScreen((message) => {
+const cue = signal<Cue | null>(null);
+
+const { post, send, isBlank } = joinScreen((message) => {
   if (message.kind === "instructor" && message.isOpen) post({ kind: "screen", isOpen: true });
-  if (message.kind === "turn") isBlank.value = message.command.kind === "blank" && !isBlank.value;
+  if (message.kind === "instructor" || message.kind === "screen")
+    post({ kind: "blank", isBlank: isBlank.value });
+  if (message.kind === "turn" && message.command.kind === "blank") isBlank.value = !isBlank.value;
+  if (message.kind === "cue") cue.value = message.cue;
 });
+effect(() => post({ kind: "blank", isBlank: isBlank.value }));
+
+/** The poll, if the slide asks it about a figure. The slide then shows the votes, so that the figure stays in sight. */
+const pollOnSlide = computed(() => {
+  const [question, slide] = [view.value?.question, cue.value];
+  const isOnSlide =
+    slide?.hasFigure && slide.lesson === view.value?.place?.slug && slide.lesson === question?.lesson;
+  return isOnSlide && slide.poll === question.question ? question : null;
+});
+effect(() => {
+  const question = pollOnSlide.value;
+  post({
+    kind: "poll",
+    poll: question && { choices: question.choices, status: countText(question, view.value!.present) },
+  });
+});
+
+function countText({ answered }: QuestionSummary, present: number): string {
+  return `${answered} of ${Math.max(present, answered)} have answered.`;
+}
+
 addEventListener("keydown", keyHandler(send));
 addEventListener("pagehide", () => post({ kind: "screen", isOpen: false }));
 
@@ -67,8 +94,38 @@ function Stage({ view }: { readonly view: ProjectorView }) {
   return (
     <>
       {overlay ?? <h1 class="visually-hidden">{place.title}</h1>}
-      <iframe title={place.title} src={locationUrl(place, "present")} data-covered={overlay !== null} />
+      <Slides key={place.slug} place={place} isCovered={overlay !== null} />
     </>
+  );
+}
+
+/** The sessionStorage key for the address of the step, and of the slide, to which a reload returns. */
+const slideName = "paxoslab:room:slide";
+
+function Slides({ place, isCovered }: { readonly place: CourseLocation; readonly isCovered: boolean }) {
+  // Until its script has run, the frame has the lesson's prose.
+  const [isLoaded, setIsLoaded] = useState(false);
+  const first = locationUrl(place, "present");
+  const src = useMemo(() => {
+    const [step, slide] = sessionStorage.getItem(slideName)?.split(" ") ?? [];
+    sessionStorage.removeItem(slideName);
+    return step === first ? `${first.split("#")[0]}#${slide}` : first;
+  }, [first]);
+  useListeners(
+    (ended) => {
+      const save = (): void =>
+        void (cue.value && sessionStorage.setItem(slideName, `${first} ${cue.value.id}`));
+      addEventListener("pagehide", save, { signal: ended });
+    },
+    [first],
+  );
+  return (
+    <iframe
+      title={place.title}
+      src={src}
+      data-covered={isCovered || !isLoaded}
+      onLoad={() => setIsLoaded(true)}
+    />
   );
 }
 
@@ -90,7 +147,8 @@ function overlayOf(view: ProjectorView) {
       </main>
     );
   }
-  if (shown === null) return question && <Question question={question} present={view.present} />;
+  if (shown === null)
+    return question && !pollOnSlide.value ? <Question question={question} present={view.present} /> : null;
   return (
     <main>
       <h1>An incorrect solution</h1>
@@ -101,9 +159,9 @@ function overlayOf(view: ProjectorView) {
 }
 
 function Question({ question, present }: { readonly question: QuestionSummary; readonly present: number }) {
-  const { own, text, choices, offered, answered, isOpen, average } = question;
+  const { own, text, choices, offered, isOpen, average } = question;
   const shown = choices ?? offered.map((choice) => ({ choice, count: undefined, isRight: false }));
-  const count = `${answered} of ${Math.max(present, answered)} have answered.`;
+  const count = countText(question, present);
   return (
     <OnScreen>
       <div class="slide" role="main">

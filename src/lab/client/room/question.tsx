@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import type { AskedQuestion, CustomQuestion, RoomView } from "../../host/room.ts";
 import { letterOf } from "../../shared/deck/slide.ts";
+import { tallyText } from "../../shared/room-links.ts";
 import { lessonUrl } from "../address.ts";
 import { roomVote } from "../question/settling.ts";
 import { navigate, Button } from "../ui/controls.tsx";
@@ -12,10 +13,18 @@ interface Props {
   readonly member: Member;
 }
 
-export function vote(member: Member, { lesson, question }: AskedQuestion, choice: string): void {
-  roomVote.value = { lesson, cell: question, choice };
-  member.report({ kind: "chose", lesson, question, choice });
+export function vote(
+  member: Member,
+  { number: poll, lesson, question }: AskedQuestion,
+  choice: string,
+): void {
+  roomVote.value = { poll, lesson, cell: question, choice };
+  member.report({ kind: "voted", poll, choice });
 }
+
+/** This page's latest vote in a poll, which may not have reached the room. */
+export const castIn = ({ number }: AskedQuestion): string | undefined =>
+  roomVote.value?.poll === number ? roomVote.value.choice : undefined;
 
 /** Shows the current poll. */
 export function RoomQuestion({
@@ -25,14 +34,16 @@ export function RoomQuestion({
   const [read, setRead] = useState("");
   if (asked === null) return null;
   const { lesson, question, isOpen, own } = asked;
-  const key = `${lesson} ${question}`;
+  // Results that were put away come back with the answer.
+  const key = `${asked.number} ${asked.isRightShown}`;
   if (!isOpen && read === key) return null;
   const ofCourse = inLesson ?? retired;
   const here = own ?? ofCourse;
-  const cast = roomVote.value;
+  const cast = castIn(asked) ?? answer;
+  const closing = cast === answer ? "" : " Your last click did not reach the room in time.";
   return (
     <div class="room-question" data-open={isOpen}>
-      <span role="status">{isOpen ? invitation(here) : "The question is closed."}</span>{" "}
+      <span role="status">{isOpen ? invitation(here) : `The question is closed.${closing}`}</span>{" "}
       {own && <strong>{own.text}</strong>}
       {ofCourse && isOpen && <Marked text={ofCourse.text} />}
       {here && isOpen && (
@@ -40,7 +51,7 @@ export function RoomQuestion({
           key={key}
           question={here}
           own={own}
-          answer={cast?.lesson === lesson && cast.cell === question ? cast.choice : answer}
+          answer={cast}
           choose={(choice) => vote(member, asked, choice)}
         />
       )}
@@ -49,9 +60,10 @@ export function RoomQuestion({
       )}
       {answers && (
         <span class="room-answers">
-          {answers.map(({ choice, count }, index) => (
+          {answers.map(({ choice, count, before }, index) => (
             <span key={choice} class="room-answer">
-              <b>{letterOf(index)}</b> <Choice own={own} choice={choice} /> <strong>{count}</strong>
+              <b>{letterOf(index)}</b> <Choice own={own} choice={choice} />{" "}
+              <strong>{tallyText(count, before)}</strong>
               {choice === ofCourse?.right && " ✓ correct"}
             </span>
           ))}

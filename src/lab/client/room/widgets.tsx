@@ -3,6 +3,7 @@ import { signal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import type { CustomQuestion, QuestionSummary } from "../../host/room.ts";
+import { tallyText } from "../../shared/room-links.ts";
 
 type Render = (text: string) => string;
 
@@ -39,7 +40,7 @@ export function Chart({ question: { choices, own, average }, beside }: ChartProp
     <table class="chart">
       {average !== null && <caption>Average: {average.toFixed(1)}</caption>}
       <tbody>
-        {choices?.map(({ choice, count, isRight }) => (
+        {choices?.map(({ choice, count, before, isRight }) => (
           <tr key={choice} data-right={isRight}>
             <th scope="row">
               <Choice own={own} choice={choice} /> {isRight && <strong>✓ correct</strong>}
@@ -47,7 +48,7 @@ export function Chart({ question: { choices, own, average }, beside }: ChartProp
             <td>
               <i style={{ width: `${(100 * count) / maxCount}%` }} data-most={count === maxCount} />
             </td>
-            <td class="count">{count}</td>
+            <td class="count">{tallyText(count, before)}</td>
             {beside && <td class="beside">{beside(choice)}</td>}
           </tr>
         ))}

@@ -57,12 +57,9 @@ const exercises = {
   },
 
   async check(slug, { judged, onProgress, longerSeed, signal }) {
-    // These modules are imported lazily, because they include the code that draws failing runs.
-    const [{ text }, packed, { judgedCase, reportOf }, { checkOwnText }] = await Promise.all([
+    const [{ text }, [packed, { judgedCase, reportOf }, { checkOwnText }]] = await Promise.all([
       solutions.read(slug),
-      packedExercise(slug),
-      import("../../host/report.ts"),
-      import("../in-browser/check-text.ts"),
+      loadChecking(slug),
     ]);
     const options = {
       judged: (result: CaseResult) => judged(judgedCase(result)),
@@ -97,13 +94,29 @@ const exercises = {
   solutionLanguage: () => types.language(),
 } satisfies Partial<PageHost>;
 
+/** These modules are imported lazily, because they include the code that draws failing runs. */
+const loadChecking = async (slug: string) =>
+  Promise.all([packedExercise(slug), import("../../host/report.ts"), import("../in-browser/check-text.ts")]);
+
+/** Judges the stub and discards the verdict, so that the browser has all that a check needs if the server goes down. */
+export async function prepareCheck(slug: string): Promise<void> {
+  const [packed, , { checkText }] = await loadChecking(slug);
+  if (packed?.script !== "")
+    await checkText(slug, await stubOf(slug), () => startWorker("judge"), {}, { packed });
+}
+
 const noChecks =
   "This exercise cannot be checked here, because its checks would give away the solution. Hand in your file to have it graded.";
+
+const customJudges = new Map<string, string>();
 
 /** Fetches the judge of a custom exercise. Returns undefined for built-in exercises, whose judges are in the bundle. */
 async function packedExercise(slug: string): Promise<PackedExercise | undefined> {
   const isOwn = (await siteIndex()).exercises.some((one) => one.slug === slug && one.lesson === "");
-  return isOwn ? { slug, folder: "", script: await requireFile(customJudgeFile(slug)) } : undefined;
+  if (!isOwn) return undefined;
+  const script = customJudges.get(slug) ?? (await requireFile(customJudgeFile(slug)));
+  customJudges.set(slug, script);
+  return { slug, folder: "", script };
 }
 
 const solutions = new Solutions(store, {

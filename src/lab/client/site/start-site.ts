@@ -1,4 +1,4 @@
-import { lessonSlugIn } from "../address.ts";
+import { isPresenting, lessonSlugIn } from "../address.ts";
 import { trackPositionIn } from "../ui/reading-position.ts";
 import type { PageHost } from "../../host/host.ts";
 import { start, type Gate } from "../start.tsx";
@@ -25,6 +25,8 @@ export function startSite(host: PageHost, gate?: Gate): void {
 function replaceStaticText(): void {
   const [page, text] = ["lab:page", "lab:text"].map((id) => document.getElementById(id));
   if (!page || !text) return;
+  // The prose would give the answers away while the slides load.
+  if (isPresenting()) text.replaceChildren();
   const slug = lessonSlugIn(location.pathname);
   const leaveText = slug === null ? undefined : trackPositionIn(text, slug);
   const swapIfReady = (): void => {

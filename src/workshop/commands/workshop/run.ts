@@ -55,8 +55,11 @@ function asCliError(error: unknown): unknown {
 function announce({ address, code, link, instructorAddress, warnings }: Workshop, folder: string): void {
   console.log(`\n${renderUnicodeCompact(link)}\n`);
   console.log(`Participants open   ${address}\nand type the code   ${code}\n`);
+  const elsewhere = instructorAddress.startsWith(address)
+    ? ""
+    : "\nOn another machine, put the participants' address in front of “instructor/”.";
   console.log(
-    `You open            ${instructorAddress}\n(keep it private: this address gives control of the room)\n`,
+    `You open            ${instructorAddress}\n(keep it private: this address gives control of the room)${elsewhere}\n`,
   );
   console.log("To test it, open the first address on your phone, using the room's network.");
   console.log("If it does not open, see docs/workshop.md\n");

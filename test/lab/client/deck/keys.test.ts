@@ -8,6 +8,15 @@ test.each(["b", "B", "."])("%s blanks the screen, with or without Caps Lock", (k
   expect(commandFor(key)).toEqual({ kind: "blank" });
 });
 
+test.each([
+  ["и", "KeyB"],
+  [":", "Period"],
+])("a clicker's blank key works on a layout where it gives %s", (key, code) => {
+  expect(commandOf({ key, code, composedPath: () => [{}] } as unknown as KeyboardEvent)).toEqual({
+    kind: "blank",
+  });
+});
+
 test.each(["b", "B", "n", "N"])("Shift and %s chooses that letter", (key) => {
   expect(commandFor(key, true)).toEqual({ kind: "choose", key: key.toUpperCase() });
 });

@@ -3,7 +3,7 @@ import { moveOnOverlay, moveOnPlan } from "../../../../src/lab/client/room/instr
 import type { InstructorView } from "../../../../src/lab/host/room.ts";
 
 const viewWith = (fields: object) =>
-  ({ question: null, shown: null, released: null, ...fields }) as InstructorView;
+  ({ question: null, shown: null, released: null, asked: [], ...fields }) as InstructorView;
 const step = { title: "Step", place: null, question: null, own: null };
 const choices = [{ choice: "yes", count: 1, isRight: true }];
 
@@ -25,14 +25,16 @@ test.each([
 test("a step's own question is asked once, before the plan moves on", () => {
   const view = viewWith({ plan: { at: 0, steps: [{ ...step, own: { text: "Clear?" } }, step] } });
 
-  expect(moveOnPlan(view, [], 1)?.move.kind).toBe("ask own");
-  expect(moveOnPlan(view, ["Clear?"], 1)?.move).toEqual({ kind: "step", step: 1 });
+  expect(moveOnPlan(view, 1)?.move.kind).toBe("ask own");
+  expect(moveOnPlan(viewWith({ ...view, asked: [{ own: { text: "Clear?" } }] }), 1)?.move).toEqual({
+    kind: "step",
+    step: 1,
+  });
 });
 
 test("the key opens a closed exercise, but never its solution", () => {
   const plan = { at: 0, steps: [{ ...step, place: { kind: "exercise", slug: "acceptor" } }] };
-  const moveWith = (exercises: string[]) =>
-    moveOnPlan(viewWith({ plan, released: { exercises } }), [], 1)?.move;
+  const moveWith = (exercises: string[]) => moveOnPlan(viewWith({ plan, released: { exercises } }), 1)?.move;
 
   expect(moveWith([])).toEqual({ kind: "release", what: "exercise", slug: "acceptor" });
   expect(moveWith(["acceptor"])).toEqual({ kind: "end workshop" });
@@ -41,6 +43,6 @@ test("the key opens a closed exercise, but never its solution", () => {
 test("a press too many can be taken back after the workshop has ended", () => {
   const view = viewWith({ plan: { at: 1, steps: [step, step] }, isOver: true });
 
-  expect(moveOnPlan(view, [], 1)).toBeNull();
-  expect(moveOnPlan(view, [], -1)?.move).toEqual({ kind: "step", step: 1 });
+  expect(moveOnPlan(view, 1)).toBeNull();
+  expect(moveOnPlan(view, -1)?.move).toEqual({ kind: "step", step: 1 });
 });

@@ -9,11 +9,12 @@ export interface PlannedMove {
   readonly move: InstructorCommand;
 }
 
-/** The questions that the room has had: the ids of their cells, and the texts of custom ones. */
-export type Asked = readonly string[];
+/** The ids of the cells of a lesson whose questions the room has had. */
+const askedIn = ({ asked }: InstructorView, lesson: string | undefined): readonly string[] =>
+  asked.filter((one) => one.lesson === lesson).map(({ question }) => question);
 
-export const nameOfQuestion = ({ own, question }: Pick<PlannedStep, "own" | "question">): string | null =>
-  own?.text ?? question;
+const isAsked = (view: InstructorView, { place, question, own }: PlannedStep): boolean =>
+  own ? view.asked.some((one) => one.own?.text === own.text) : askedIn(view, place?.slug).includes(question!);
 
 export const askMove = ({ place, question, own }: PlannedStep) =>
   question !== null && place !== null
@@ -45,17 +46,14 @@ function moveOnPoll({ isOpen, isRightShown, choices }: QuestionSummary, by: Dire
   return { words: "dismiss the question", move: { kind: "end question" } };
 }
 
-export const moveOnSlide = ({ lesson, poll }: Cue, asked: Asked): PlannedMove | null =>
-  poll === null || asked.includes(poll)
+export const moveOnSlide = (view: InstructorView, { lesson, poll }: Cue): PlannedMove | null =>
+  poll === null || askedIn(view, lesson).includes(poll)
     ? null
     : { words: "ask the question", move: { kind: "ask", lesson, question: poll } };
 
 /** The move once the current step has nothing left to show. */
-export function moveOnPlan(
-  { plan, released, isOver }: InstructorView,
-  asked: Asked,
-  by: Direction,
-): PlannedMove | null {
+export function moveOnPlan(view: InstructorView, by: Direction): PlannedMove | null {
+  const { plan, released, isOver } = view;
   const step = plan?.steps[plan.at];
   if (!plan || !step) return null;
   const at = isOver ? plan.at + 1 : plan.at;
@@ -64,7 +62,7 @@ export function moveOnPlan(
     other && ({ words: `go to “${other.title}”`, move: { kind: "step", step: at + by } } as const);
   if (by < 0 || isOver) return by < 0 && onward ? onward : null;
   const ask = askMove(step);
-  if (ask && !asked.includes(nameOfQuestion(step)!)) return { words: "ask the question", move: ask };
+  if (ask && !isAsked(view, step)) return { words: "ask the question", move: ask };
   const { place } = step;
   if (place?.kind === "exercise" && released?.exercises.includes(place.slug) === false)
     return { words: "open the exercise", move: { kind: "release", what: "exercise", slug: place.slug } };
@@ -72,11 +70,12 @@ export function moveOnPlan(
 }
 
 /** A step has the slides of its section, up to the section of the next step. */
-export function boundsOf({ plan }: InstructorView, asked: Asked): Bounds {
+export function boundsOf(view: InstructorView, cue: Cue | null): Bounds {
+  const { plan } = view;
   const [place, next] = plan?.steps.slice(plan.at, plan.at + 2).map((step) => step.place) ?? [];
   return {
     section: place?.section ?? "",
     until: next?.slug === place?.slug ? (next?.section ?? "") : "",
-    asked,
+    asked: askedIn(view, cue?.lesson),
   };
 }

@@ -8,13 +8,13 @@ import { commandOf, type Command, type Direction, type KeyAction } from "../../d
 import { Notes } from "../../deck/notes.tsx";
 import { gameKey } from "../../evening/screens.tsx";
 import { useLoaded } from "../../ui/loading.tsx";
-import { boundsOf, moveOnOverlay, moveOnPlan, moveOnSlide, nameOfQuestion, type Asked } from "./conduct.ts";
-import { instructor, move } from "./moves.tsx";
+import { boundsOf, moveOnOverlay, moveOnPlan, moveOnSlide } from "./conduct.ts";
+import { instructor, isEnding, move, waiting } from "./moves.tsx";
 import type { InstructorProps } from "./panels.tsx";
 
 const hasScreen = signal(false);
 const lastCue = signal<Cue | null>(null);
-const asked = signal<Asked>([]);
+const isBlank = signal(false);
 
 /** Whether the projector shows slides, or is about to. */
 const hasSlides = ({ plan, isOver }: InstructorView): boolean =>
@@ -33,12 +33,19 @@ const isShowingSlides = (view: InstructorView): boolean =>
 
 function actionFor(view: InstructorView, command: Extract<Command, { by: Direction }>): KeyAction | null {
   const { by, kind } = command;
+  // What the key should do depends on what the room has done.
+  if (waiting.value.length > 0) return { words: "wait for the room", act: () => undefined };
+  if (isEnding.value)
+    return {
+      words: "really end the workshop",
+      act: () => (by > 0 ? move({ kind: "end workshop" }) : (isEnding.value = false)),
+    };
   const cue = cueIn(view);
   const planned =
-    moveOnOverlay(view, by) ?? (cue && kind === "press" && by > 0 ? moveOnSlide(cue, asked.value) : null);
+    moveOnOverlay(view, by) ?? (cue && kind === "press" && by > 0 ? moveOnSlide(view, cue) : null);
   if (planned) return { words: planned.words, act: () => move(planned.move) };
   if (hasSlides(view)) {
-    const bounds = boundsOf(view, asked.value);
+    const bounds = boundsOf(view, cue);
     if (cue === null)
       return {
         words: "open the slides",
@@ -53,14 +60,15 @@ function actionFor(view: InstructorView, command: Extract<Command, { by: Directi
 }
 
 function planAction(view: InstructorView, by: Direction): KeyAction | null {
-  const planned = moveOnPlan(view, asked.value, by);
+  const planned = moveOnPlan(view, by);
   return planned && { words: planned.words, act: () => move(planned.move) };
 }
 
 function carryOut(command: Command): void {
   const view = instructor.view.value;
-  if (command.kind === "jump") {
-    if (view && isShowingSlides(view)) post({ kind: "turn", command, bounds: boundsOf(view, asked.value) });
+  if (isBlank.value) post({ kind: "turn", command: { kind: "blank" } });
+  else if (command.kind === "jump") {
+    if (view && isShowingSlides(view)) post({ kind: "turn", command, bounds: boundsOf(view, cueIn(view)) });
   } else if (!("by" in command)) post({ kind: "turn", command });
   else if (view) actionFor(view, command)?.act();
 }
@@ -71,12 +79,13 @@ let isSkipping = false;
 function receive(message: Message): void {
   const view = instructor.view.value;
   if (message.kind === "key") carryOut(message.command);
+  if (message.kind === "blank") isBlank.value = message.isBlank;
   if (message.kind === "cue") lastCue.value = message.cue;
   if (message.kind === "edge" && view && !isSkipping && cueIn(view)) planAction(view, message.by)?.act();
   if (message.kind === "edge" || message.kind === "cue") isSkipping = false;
   if (message.kind !== "screen") return;
   hasScreen.value = message.isOpen;
-  if (!message.isOpen) lastCue.value = null;
+  if (!message.isOpen) [lastCue.value, isBlank.value] = [null, false];
   else if (message.isNew) post({ kind: "instructor", isOpen: true });
 }
 
@@ -94,8 +103,7 @@ export function startLecture(): void {
   let before: InstructorView | null = null;
   effect(() => {
     const view = instructor.view.value;
-    const [name, ended] = [view?.question && nameOfQuestion(view.question), before?.question];
-    if (name && !asked.peek().includes(name)) asked.value = [...asked.peek(), name];
+    const ended = before?.question;
     // The room has just had the poll that the slide would ask again.
     if (
       view &&
@@ -105,7 +113,7 @@ export function startLecture(): void {
       view.plan?.at === before?.plan?.at
     ) {
       isSkipping = true;
-      post({ kind: "turn", command: { kind: "slide", by: 1 }, bounds: boundsOf(view, asked.peek()) });
+      post({ kind: "turn", command: { kind: "slide", by: 1 }, bounds: boundsOf(view, lastCue.peek()) });
     }
     before = view;
   });
@@ -124,7 +132,7 @@ export function Lecture({ view, loadCourse }: InstructorProps & CourseProps) {
       <p class="soft" role="status">
         {!hasScreen.value &&
           "Open the projector in this browser to see the notes of its slides, and to run the workshop with a clicker."}
-        {action && `PageDown will ${action.words}.`}
+        {action && `PageDown will ${isBlank.value ? "bring the picture back" : action.words}.`}
       </p>
       {cue && <Notes cue={cue} />}
     </section>

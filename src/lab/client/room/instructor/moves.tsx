@@ -1,35 +1,101 @@
 /** Connects the instructor's page to the room: it polls for the view and sends the instructor's actions ("moves"). */
+import { effect, signal } from "@preact/signals";
 import type { InstructorView, InstructorCommand, NewKey } from "../../../host/room.ts";
-import { normaliseAnswer } from "../../../shared/room-links.ts";
+import { RefusedError } from "../../server.ts";
 import { download, Button } from "../../ui/controls.tsx";
-import { requestOnce, room } from "../connection.ts";
+import { pause, randomKey, requestOnce, room } from "../connection.ts";
 import { follow } from "../parts.tsx";
 import type { ComponentChildren } from "preact";
 
-/** A promise chain that sends moves one at a time, in the order of the clicks. */
-let moves: Promise<unknown> = Promise.resolve();
-
-export const instructor = follow<InstructorView>(
-  "instructor",
-  "/room/instructor/view",
-  500,
-  async () => moves,
-);
+export const instructor = follow<InstructorView>("instructor", "/room/instructor/view", 500);
 
 const { key, view, problem } = instructor;
 export const showProblem = ({ message }: Error): string => (problem.value = message);
 
+interface WaitingMove {
+  readonly id: string;
+  readonly body: InstructorCommand;
+}
+
+const waitingName = "paxoslab:room:moves";
+
+/** The moves that the room has not confirmed, in the order of the clicks. They outlast a reload. */
+export const waiting = signal(
+  JSON.parse(sessionStorage.getItem(waitingName) ?? "[]") as readonly WaitingMove[],
+);
+effect(() => sessionStorage.setItem(waitingName, JSON.stringify(waiting.value)));
+
+/** Whether the page is asking if the workshop should really end. */
+export const isEnding = signal(false);
+
 export function move(body: InstructorCommand): void {
-  const { value } = view;
-  // Update optimistically, because the next click may depend on this move before the server has responded.
-  if (body.kind === "step" && value?.plan) view.value = { ...value, plan: { ...value.plan, at: body.step } };
-  if (body.kind === "show answers" && value?.question) {
-    const shownAnswers = body.answers.map(normaliseAnswer);
-    view.value = { ...value, question: { ...value.question, shownAnswers } };
+  isEnding.value = body.kind === "end workshop" && !isEnding.value;
+  // The page has not changed since the last click, so this one is impatience.
+  const isRepeat = JSON.stringify(waiting.value.at(-1)?.body) === JSON.stringify(body);
+  if (isEnding.value || isRepeat) return;
+  waiting.value = [...waiting.value, { id: randomKey(), body }];
+  void sendMoves();
+}
+
+let isSending = false;
+
+/** Sends each move until the room confirms or refuses it, or the instructor withdraws it. */
+async function sendMoves(): Promise<void> {
+  if (isSending) return;
+  isSending = true;
+  for (let next; (next = waiting.value[0]);) {
+    const { id, body } = next;
+    const options = { key, body, headers: { "idempotency-key": id }, timeoutMs: 5_000 };
+    try {
+      view.value = (
+        await requestOnce<{ readonly view: InstructorView }>("POST", "/room/instructor/moves", options)
+      ).view;
+    } catch (error) {
+      if (!(error instanceof RefusedError)) {
+        await pause(1_000);
+        continue;
+      }
+      showProblem(error);
+    }
+    waiting.value = waiting.value.filter((one) => one.id !== id);
   }
-  moves = moves
-    .then(async () => requestOnce("POST", "/room/instructor/moves", { key, body }))
-    .catch(showProblem);
+  isSending = false;
+}
+
+void sendMoves();
+
+const moveNames: Partial<Record<InstructorCommand["kind"], string>> = {
+  ask: "ask the question",
+  "ask own": "ask the question",
+  call: "bring everyone here",
+  door: "lock or unlock the room",
+  "end question": "dismiss the question",
+  "take hand": "lower a hand",
+  unite: "merge two entries",
+};
+
+const nameOf = ({ body }: WaitingMove): string =>
+  body.kind === "step" ? `go to step ${body.step + 1}` : (moveNames[body.kind] ?? body.kind);
+
+/** What the instructor has asked for, and has not happened yet. */
+export function Pending() {
+  if (isEnding.value)
+    return (
+      <p class="pending" role="alertdialog" aria-label="End the workshop?">
+        End the workshop? Everybody will be asked to save their work.{" "}
+        <MoveButton class="danger" does={{ kind: "end workshop" }}>
+          Really end it
+        </MoveButton>{" "}
+        <Button onClick={() => (isEnding.value = false)}>Keep going</Button>
+      </p>
+    );
+  if (waiting.value.length === 0) return null;
+  return (
+    <p class="pending waiting" role="status">
+      Waiting for the room to confirm: {waiting.value.map(nameOf).join(", ")}.{" "}
+      <Button onClick={() => (waiting.value = [])}>Withdraw</Button>
+    </p>
+  );
 }
 
 /** Issues an additional access key for a participant's work. */

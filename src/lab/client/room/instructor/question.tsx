@@ -5,7 +5,7 @@ import { Chart, Marked, formValues } from "../widgets.tsx";
 import type { InstructorProps } from "./panels.tsx";
 import { Button } from "../../ui/controls.tsx";
 import { askMove } from "./conduct.ts";
-import { MoveButton, move } from "./moves.tsx";
+import { MoveButton, move, waiting } from "./moves.tsx";
 
 /**
  * Controls the current poll. The results of a multiple-choice question appear only once it is closed, so that everybody
@@ -34,6 +34,7 @@ export function QuestionPanel({ view }: InstructorProps) {
       <p class="soft">
         Question · {question.isOpen ? "open" : "closed"}, {question.answered} of{" "}
         {Math.max(present, question.answered)} answered
+        {question.hadSeenAnswer > 0 && `, ${question.hadSeenAnswer} after seeing the answer`}
       </p>
       <h2>{question.own ? question.text : <Marked text={question.text} />}</h2>
       {question.own?.choices === null ? (
@@ -61,18 +62,21 @@ function Choices({ question }: AnswersProps) {
   return (
     <>
       <Chart question={question} />
-      <CloseOrReopen />
+      <CloseOrReopen question={question} />
       {canReveal && <MoveButton does={{ kind: "show right answer" }}>Reveal the correct answer</MoveButton>}
     </>
   );
 }
 
-const CloseOrReopen = () => (
+const CloseOrReopen = ({ question: { isRightShown, own, lesson, question } }: AnswersProps) => (
   <>
     <MoveButton class="strong" does={{ kind: "end question" }}>
       Dismiss the results
     </MoveButton>
-    <MoveButton does={{ kind: "open question again" }}>Reopen the question</MoveButton>
+    {!isRightShown && <MoveButton does={{ kind: "open question again" }}>Reopen the question</MoveButton>}
+    <MoveButton does={own ? { kind: "ask own", own } : { kind: "ask", lesson, question }}>
+      Ask again
+    </MoveButton>
   </>
 );
 
@@ -92,7 +96,7 @@ function FreeAnswers({ question }: AnswersProps) {
   const toggle = (choice: string): void => {
     const toggled = new Map(ticks).set(normaliseAnswer(choice), !isTicked(choice));
     setTicks(toggled);
-    if (shownAnswers) show(toggled);
+    if (shownAnswers || waiting.value.some(({ body }) => body.kind === "show answers")) show(toggled);
   };
   const tick = (choice: string) => (
     <input
@@ -120,7 +124,7 @@ function FreeAnswers({ question }: AnswersProps) {
           Show the ticked answers
         </Button>
       )}
-      {!isOpen && <CloseOrReopen />}
+      {!isOpen && <CloseOrReopen question={question} />}
     </>
   );
 }

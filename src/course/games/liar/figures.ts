@@ -102,6 +102,8 @@ const figures: Readonly<Record<string, () => readonly TitledSheet[]>> = {
     { title: "Dadar has executed the drains", sheet: ringed(split(4, 3, [[1, 3], [2]], [3]), unseen, [3]) },
   ],
   "view change": () => [{ title: "Kurla wants the pumps, but the certificates bind it", sheet: viewChange() }],
+  "overlap": () => [{ title: "Step 1: Andheri is in both quorums", sheet: ringed(ringed(viewChange(), "commits in v", [2], 0), "then reports to w", [2], 1) }],
+  "selection": () => [{ title: "Steps 2 and 3: the highest certificate binds view w", sheet: ringed(ringed(viewChange(), "highest certificate", [2], 0), "can vote for nothing else", [0, 1, 2], 1) }],
 };
 
 /**
@@ -109,7 +111,9 @@ const figures: Readonly<Record<string, () => readonly TitledSheet[]>> = {
  *
  * @throws RangeError for any other name.
  */
-export function pbftSheet(name: "small quorums" | "large quorums" | "two runs" | "view change"): SheetFigure {
+export function pbftSheet(
+  name: "small quorums" | "large quorums" | "two runs" | "view change" | "overlap" | "selection",
+): SheetFigure {
   if (Object.hasOwn(figures, name)) return pbftFigure(figures[name]!(), ["drains", "pumps"]);
   const known = formatList(Object.keys(figures).map((one) => `"${one}"`));
   throw new RangeError(`pbftSheet: there is no sheet ${JSON.stringify(name)}. The sheets are ${known}.`);

@@ -10,6 +10,6 @@ test.each(["small quorums", "large quorums", "two runs", "view change"] as const
 
 test("pbftSheet lists its sheets if it is asked for another", () => {
   expect(() => pbftSheet("toString" as never)).toThrow(
-    'pbftSheet: there is no sheet "toString". The sheets are "small quorums", "large quorums", "two runs" and "view change".',
+    'pbftSheet: there is no sheet "toString". The sheets are "small quorums", "large quorums", "two runs", "view change", "overlap" and "selection".',
   );
 });

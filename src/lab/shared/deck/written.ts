@@ -89,7 +89,8 @@ export function writtenDeckOf(
       return {
         id: nth === 1 ? `cell:${cell}` : `cell:${cell}/${nth}`,
         cell,
-        title: headings.at(-1)?.title ?? "",
+        // The footer shows the title, and that of a section may answer its poll.
+        title: headings.at(parts.some(({ kind }) => kind === "poll") ? 0 : -1)?.title ?? "",
         headings: [...new Set([...headings.map(({ slug }) => slug), ...later])],
         passedCells: [...passed, ...cellsShownOn(slide)],
         notes: [...slide.cues.map((cue) => `> ${cue}`), ...parts.flatMap(answerTo), ...span.flatMap(proseOf)],

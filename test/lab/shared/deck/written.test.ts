@@ -102,6 +102,11 @@ test("the notes are the cues and the anchor's prose, and only a poll's own slide
   expect(question!.notes[0]).toBe("**The answer is A.** Two quorums overlap.");
 });
 
+test("a poll's slide has the lesson's title, since that of its section may give the answer away", () => {
+  const [, claim, question] = deckOf(deck);
+  expect([claim!.title, question!.title]).toEqual(["Rules", "Lesson"]);
+});
+
 test.each([
   ["cell:sheets", "cell:rules"],
   ["cell:listing/3", "cell:rules"],

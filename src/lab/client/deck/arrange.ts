@@ -8,8 +8,8 @@ interface Room {
 
 const [wideWidth, narrowWidth, gap, maxScale] = [762, 356, 10, 1.3];
 
-/** What a diagram may do without, if that keeps it from shrinking. */
-const optionalParts = [":not(*)", ".legend", ".legend, .axis, .grid, .subtitle"];
+/** What a diagram may do without, if that keeps it from shrinking. The legend outlasts the axis, since not every arrow has a label. */
+const optionalParts = [":not(*)", ".axis, .grid", ".legend", ".legend, .axis, .grid, .subtitle"];
 
 /** Sets the largest text between two sizes that fits a height. */
 function fitWords(

@@ -82,7 +82,7 @@ interface RunPictureProps {
   readonly reveal?: Situation["reveal"];
 }
 
-const zooms = [1.3, 1.15, 1];
+const zooms = [1.5, 1.3, 1.15, 1];
 
 /** The sheet or else the stage if it fits, and otherwise the space-time diagram. */
 export function RunPicture({ size, playback, moves, step, stage, answered, reveal }: RunPictureProps) {

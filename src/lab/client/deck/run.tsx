@@ -2,12 +2,13 @@
 import { useMemo, useState } from "preact/hooks";
 import type { Playback, Strike } from "../../../figures/index.ts";
 import { itemsAt, opensOnDiagram, rowsAt } from "../../../figures/stage/index.ts";
+import { fold } from "../../shared/deck/fold.ts";
 import { letterOf } from "../../shared/deck/slide.ts";
 import { Handler } from "../player/listing.tsx";
 import { Narration } from "../player/narration.tsx";
 import { Coloured } from "../player/panels.tsx";
 import { answersIn, choicesFrom, walkThrough, winningAnswers } from "../player/walk.ts";
-import { Fit } from "./canvas.tsx";
+import { canvas, Fit } from "./canvas.tsx";
 import { howToChoose, indexOfLetter, useBeats, useStatus, type Clicker } from "./clicker.ts";
 import { FreeSpace, RunPicture, WithPlayerStyles } from "./pictures.tsx";
 
@@ -142,7 +143,7 @@ function Game({ playback: whole, clicker }: Props) {
         step={pictured.moves.length}
         stageFrom={isDiagram ? null : pictured.moves.length}
       />
-      <Fit max={15} class="words">
+      <Fit max={whole.votes ? 15 : 18} class={whole.votes ? "words" : "words roomy"}>
         {question === undefined ? (
           <Told {...run} step={step} />
         ) : (
@@ -164,7 +165,11 @@ function Game({ playback: whole, clicker }: Props) {
   );
 }
 
-/** A letter strikes its line. The presses then play the attack, from the first step that the line would have changed. */
+/** The characters, of 7.2 pixels each, that fit beside the buttons of these letters. */
+const columnsBeside = (strikes: readonly Strike[]): number =>
+  Math.floor((canvas.width - 72 - 22 * strikes.length) / 7.2);
+
+/** A letter strikes its line, and the presses then play the attack. */
 function Attacks({ playback, strikes, clicker }: Props & { readonly strikes: readonly Strike[] }) {
   const [struck, setStruck] = useState(playback.listing!.struck);
   const strike = strikes.find(({ letter }) => letter === struck)!;
@@ -174,7 +179,7 @@ function Attacks({ playback, strikes, clicker }: Props & { readonly strikes: rea
       <p class="struck">
         <code class="line">
           <b>{struck}</b>
-          <del>{strike.text}</del>
+          <del>{fold(strike.text, columnsBeside(strikes))}</del>
         </code>
         <span class="letters">
           {strikes.map(({ letter }) => (
@@ -195,28 +200,25 @@ function Attacks({ playback, strikes, clicker }: Props & { readonly strikes: rea
   );
 }
 
-/** The most characters of code that are legible beside a sheet. */
-const maxCode = 450;
-
-/** There is room for one method at most, which is that of the struck line. */
+/** A handler's code is too wide to go beside a sheet, so only its name and any remark on a step are shown. */
 function Attack({ attack: playback, method, clicker }: Strike & Pick<Props, "clicker">) {
   const run = useRun(playback);
   const listing = playback.listing!;
-  const { turn = 1 } = listing;
   const { length } = run.moves;
-  const [step] = useBeats(clicker, length, { first: Math.min(turn, length) });
+  const [step] = useBeats(clicker, length, { first: Math.min(1, length) });
   useStatus(clicker, `Shift + letter strikes a line · step ${step} of ${length}`);
-  const lines = listing.methods.find(({ name }) => name === method)?.lines ?? [];
-  const hasRoom = lines.map(({ text }) => text).join("").length <= maxCode;
-  const handled = listing.steps[step - 1] ?? { ran: [] };
   return (
     <div class="halves">
       <Picture {...run} step={step} stageFrom={null} />
-      <Fit max={15}>
+      <Fit max={18}>
+        <p class="soft">
+          Line {listing.struck} is in <code>{method}</code>.
+        </p>
         <Told {...run} step={step} />
-        {step === length && <p class="ending harmful">{playback.title}</p>}
-        {step < length && hasRoom && (
-          <Handler listing={listing} {...handled} ran={handled.ran.filter(([name]) => name === method)} />
+        {step === length ? (
+          <p class="ending harmful">{playback.title}</p>
+        ) : (
+          <Handler {...listing.steps[step - 1]} ran={[]} listing={listing} />
         )}
       </Fit>
     </div>

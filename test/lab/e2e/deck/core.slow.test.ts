@@ -30,4 +30,13 @@ describeDecks("the back row", ({ open }) => {
 
     expect(await flawsOn(page)).toContainEqual(expect.stringMatching(flaw));
   });
+
+  test("would notice a line of code that wraps", async () => {
+    const page = await open("/lessons/02-single-decree?present#cell:program");
+    await settled(page);
+
+    await page.addStyleTag({ content: ".excerpt code { width: 20em; white-space: pre-wrap }" });
+
+    expect(await flawsOn(page)).toContainEqual(expect.stringMatching(/^“onPrepare.* wraps$/));
+  });
 });

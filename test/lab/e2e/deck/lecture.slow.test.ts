@@ -134,12 +134,15 @@ describeDecks("a lecture", ({ open, workFolder }) => {
     await notes.locator(".preview .slide-body").waitFor();
   });
 
-  test("strikes the line whose letter is pressed", async () => {
+  test("strikes the line whose letter is pressed, and plays its attack from the first step", async () => {
     const page = await open("/lessons/02-single-decree?present#cell:listing-strikes");
 
     await press(page, "Shift+G");
 
-    await shows(page, "Line G would have changed this step.");
+    await shows(page, /step 1 of \d+$/);
+    const turn = page.getByText("Line G would have changed this step.");
+    for (let step = 1; step < 30 && !(await turn.isVisible()); step++) await press(page, "PageDown");
+    expect(await turn.isVisible()).toBe(true);
   });
 
   test("opens any round of the opening game, and attacks a wrong rule in it", async () => {

@@ -18,7 +18,7 @@ export async function settled(page: Page | Frame): Promise<void> {
 export const slideOf = async (page: Page | Frame): Promise<string> =>
   (await page.locator(".on-screen > .slide").getAttribute("data-slide"))!;
 
-/** What cannot be read on the slides that match the selector: small text, and whatever overflows, scrolls or is cut short. */
+/** What cannot be read on the slides that match the selector: small text, wrapped code, and whatever overflows, scrolls or is cut short. */
 export async function flawsOn(
   page: Page | Frame,
   selector = ".on-screen > .slide",
@@ -34,6 +34,17 @@ export async function flawsOn(
         return slide.getBoundingClientRect().width / slide.offsetWidth;
       const { a, b } = element.getScreenCTM()!;
       return box.width === 0 ? Infinity : Math.hypot(a, b);
+    };
+    const isWrapped = (code: Element): boolean => {
+      const range = new Range();
+      range.selectNodeContents(code);
+      const boxes = [...range.getClientRects()]
+        .filter(({ width }) => width > 0)
+        .toSorted((a, b) => a.top - b.top);
+      const rows = boxes.filter(
+        ({ top, height }, nth) => top + height / 2 > (boxes[nth - 1]?.bottom ?? -Infinity),
+      );
+      return rows.length > code.textContent.split("\n").filter(Boolean).length;
     };
     const look = (element: Element, slide: HTMLElement, room: DOMRect, screenHeight: number): void => {
       const words = [...element.childNodes]
@@ -55,6 +66,9 @@ export async function flawsOn(
           flaws.add(`“${words.slice(0, 30)}” is outside`);
       }
       if (element.matches('[role="alert"], .outputs .error')) flaws.add(`an error: ${element.textContent}`);
+      const isCode = element.matches("pre > code, .excerpt code, .diff code, .line > :last-child");
+      if (isCode && slide.querySelector('[data-kind="written"]') && isWrapped(element))
+        flaws.add(`“${element.textContent.trim().slice(0, 30)}” wraps`);
       // A game's question depends on what the node has received.
       if (/^\+\d+ more$/.test(words) && element.closest(".game")) flaws.add("a message is hidden");
       const isBox = element.matches(".fit, .room, .scrolled, .diagram, .halves, .run, .slide-body");

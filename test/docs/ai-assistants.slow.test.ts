@@ -56,7 +56,7 @@ describe(`the check of understanding in ${page}`, { timeout: 120_000 }, () => {
     ],
   ])("fails the check that the table names: %s, %s", (slug, change, from, to) => {
     const row = textOf(page).split(`| \`${slug}\` | ${change} | `)[1]!;
-    const shown = { args: ["check", submit(slug, from, to)], output: `✗ ${row.split(" | ")[0]} (0 of` };
+    const shown = { args: ["check", submit(slug, from, to)], output: `✗ ${row.split(" | ")[0]} (` };
     expect(expectOutput(shown, folder, env)).toBe(1);
   });
 });

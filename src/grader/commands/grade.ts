@@ -135,6 +135,10 @@ export function addSemesterCommands(program: Command): void {
     .action(async (flags: SemesterFlags) => {
       process.exitCode = await (await load()).writeTotal(flags);
     });
+  addForgetCommand(program);
+}
+
+function addForgetCommand(program: Command): void {
   program
     .command("forget")
     .description(

@@ -261,7 +261,7 @@ export function exercism(report: ClassReport): string {
 
 /** `test_code` is omitted, because a check is a search or a series of calls rather than a piece of code. */
 function exercismTest({ name, outcome, message }: TestResult): object {
-  const status = outcome === "passed" ? "pass" : outcome === "failed" ? "fail" : "error";
+  const status = outcome === "passed" ? "pass" : outcome === "error" ? "error" : "fail";
   return { name, status, message: message === "" ? null : message };
 }
 

@@ -5,7 +5,7 @@
  */
 import type { Scale } from "./catalogue.ts";
 import type { Case } from "./exercise.ts";
-import type { CaseResult, Verdict } from "./verdict.ts";
+import type { CaseResult, Verdict } from "./verdict-data.ts";
 
 const lastShare = 0.25;
 

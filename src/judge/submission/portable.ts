@@ -17,7 +17,9 @@ export const notPortable: readonly string[] = `
 /** The printable ASCII characters but the capitals, in the order of Unicode's root collation. */
 const alphabet = "\t\n\v\f\r _-,;:!?.'\"()[]{}@*/\\&#%`^+<=>|~$0123456789abcdefghijklmnopqrstuvwxyz";
 
-function rankOf(character: string): number {
+/** @param part a character, or a number, which has the rank of its first digit. */
+function rankOf(part: string): number {
+  const character = String.fromCodePoint(part.codePointAt(0)!);
   const index = alphabet.indexOf(character.toLowerCase());
   return index === -1 ? alphabet.length + character.toLowerCase().codePointAt(0)! : index;
 }
@@ -30,9 +32,7 @@ export function compareText(a: string, b: string, isNumeric: boolean): number {
   for (let at = 0; at < Math.min(left.length, right.length); at++) {
     const [one, other] = [left[at]!, right[at]!];
     const areNumbers = /^\d/.test(one) && /^\d/.test(other);
-    const order = areNumbers
-      ? Number(BigInt(one) - BigInt(other))
-      : rankOf([...one][0]!) - rankOf([...other][0]!);
+    const order = areNumbers ? Number(BigInt(one) - BigInt(other)) : rankOf(one) - rankOf(other);
     if (order !== 0) return Math.sign(order);
     byCase ||= Number(one !== one.toLowerCase()) - Number(other !== other.toLowerCase());
   }

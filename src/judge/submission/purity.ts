@@ -73,12 +73,12 @@ export function purify(realm: typeof globalThis): void {
 }
 
 function localeCompare(
-  this: string,
+  this: unknown,
   other: unknown,
   _locale?: unknown,
   options: { numeric?: boolean } = {},
 ): number {
-  const [unknown] = Object.keys(options).filter((key) => key !== "numeric");
+  const unknown = Object.keys(options).find((key) => key !== "numeric");
   if (unknown !== undefined) forbiddenFunction(`The option ${unknown} of localeCompare`, notEverywhere)();
   return compareText(String(this), String(other), options.numeric === true);
 }

@@ -136,7 +136,7 @@ export interface ChoiceCount {
   readonly choice: string;
   readonly count: number;
   /** Its count when the question was last asked. */
-  readonly before?: number;
+  readonly before?: number | undefined;
   readonly isRight: boolean;
 }
 

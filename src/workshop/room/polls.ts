@@ -23,7 +23,9 @@ export const isSameQuestion = (one: Question, other: Question): boolean =>
 
 export function withPoll(state: RoomState, change: Partial<Poll>): RoomState {
   const poll = currentPoll(state);
-  return poll === null ? state : { ...state, polls: state.polls.with(-1, { ...poll, ...change }) };
+  return poll === null
+    ? state
+    : { ...state, polls: state.polls.with(poll.number - 1, { ...poll, ...change }) };
 }
 
 export const withAnswerRevealed = (state: RoomState): RoomState =>

@@ -9,7 +9,10 @@ import { questionKey, type Poll, type RoomState } from "./state.ts";
 const isFreeText = ({ own }: AskedQuestion): boolean => own?.choices === null;
 
 /** A poll without its votes. */
-export const withoutVotes = ({ votes: _, revealedTo: __, ...question }: Poll): AskedQuestion => question;
+export function withoutVotes(poll: Poll): AskedQuestion {
+  const { votes: _votes, revealedTo: _revealedTo, ...question } = poll;
+  return question;
+}
 
 const choicesIn = ({ votes }: Poll): readonly string[] => [...votes.values()].map(({ choice }) => choice);
 

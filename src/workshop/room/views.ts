@@ -103,7 +103,7 @@ export function roomView({ settings, state, version, now }: Snapshot, participan
     question: poll && withoutVotes(poll),
     answer: poll?.votes.get(participant.id)?.choice ?? null,
     ...offeredQuestion(settings.questions, poll),
-    answers: choices?.map(({ isRight: _, ...counts }) => counts) ?? null,
+    answers: choices?.map(({ choice, count, before }) => ({ choice, count, before })) ?? null,
     call: state.call,
     present: currentLocation(settings, state),
     pause: step && step.place === null ? step.title : null,

@@ -30,6 +30,6 @@ test.each(projects)(
 
 test("without the needs, some of those programs would score", async () => {
   const learner = exercises.find(({ slug }) => slug === "learner")!;
-  const cases = learner.cases.map(({ needs: _, ...check }) => check);
+  const cases = learner.cases.map((check) => ({ ...check, needs: [] }));
   expect(await thoseThatScore({ ...learner, cases }, idlePrograms("learner", 0))).not.toEqual([]);
 });

@@ -20,7 +20,7 @@ export async function debugProject(page: Page): Promise<void> {
   await expect.poll(states, { timeout: 30_000 }).toEqual(["waiting", "waiting", "waiting", "waiting"]);
   await check(repliesFirst, "This failure is saved");
   expect(await states()).toEqual(["passed", "passed", "failed", "not run"]);
-  await page.getByText("5 of 10 points.").waitFor();
+  await page.getByText("7.05 of 10 points.").waitFor();
   await page.getByRole("button", { name: "Previous output" }).click();
   await page.locator(".answer .run .printed").getByText("executing").waitFor();
 
@@ -54,6 +54,6 @@ export async function debugProject(page: Page): Promise<void> {
 
   await check(repliesFirst, "This failure is saved");
   await page.reload();
-  await page.getByText("5 of 10 points.").waitFor();
+  await page.getByText("7.05 of 10 points.").waitFor();
   await page.getByText("An earlier version of your solution passed.").waitFor();
 }

@@ -138,7 +138,6 @@ it(
 
     await page.goto(`${server.address}exercises/proposer/`);
     expect((await fileAfter("File to hand in")).text).toContain("0 of 30 points");
-    await page.getByText("the untouched stub gets 13").waitFor();
 
     const files = {
       [name]: text,

@@ -135,9 +135,9 @@ describe("a workshop whose server is killed and restarted", needs(whyNoBrowser),
     const projector = await (await browser.newContext(withoutOfflineCache)).newPage();
     const link = instructor.getByRole("link", { name: "Projector" });
     await projector.goto(new URL((await link.getAttribute("href"))!, server.address).href);
-    const heading = (name: string | RegExp) =>
+    const heading = (name: RegExp) =>
       projector.frameLocator("iframe").getByRole("heading", { name }).waitFor();
-    await heading("Quorum intersection");
+    await heading(/^The council is cut in two/);
     await press("Next: A majority vote");
     await heading(/^A majority vote/);
     await projector.context().close();

@@ -191,11 +191,10 @@ function ClosedExercise({ slug, member }: { readonly slug: string; readonly memb
   );
 }
 
-/** Wraps the site's host so that it also reports the participant's activity and syncs their work. */
-function inRoom(host: PageHost, member: Member, work: SharedWork): PageHost {
+/** Returns a function that reports each answered or skipped question of a lesson once. */
+function answerReporter(member: Member): (lesson: string, cells: readonly LessonCell[]) => void {
   const reported = new Set<string>();
-  let reportedRound = 0;
-  const reportAnswers = (lesson: string, cells: readonly LessonCell[]): void => {
+  return (lesson, cells) => {
     for (const cell of cells) {
       if (cell.kind === "code") continue;
       const about = { lesson, question: cell.id };
@@ -208,6 +207,12 @@ function inRoom(host: PageHost, member: Member, work: SharedWork): PageHost {
       member.report(deed);
     }
   };
+}
+
+/** Wraps the site's host so that it also reports the participant's activity and syncs their work. */
+function inRoom(host: PageHost, member: Member, work: SharedWork): PageHost {
+  let reportedRound = 0;
+  const reportAnswers = answerReporter(member);
   const thenSync = async <T,>(change: Promise<T>): Promise<T> => {
     const result = await change;
     work.changed();

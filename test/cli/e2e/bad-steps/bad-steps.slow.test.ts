@@ -73,21 +73,24 @@ describe.each(Object.keys(mistakes) as (keyof typeof mistakes)[])("a step that %
 
 describe("check and grade, when a project's step runs out of memory", { timeout: 100_000 }, () => {
   it.each([
-    ["a scenario", "last && sequence <= last.sequence"],
+    ["a scenario", "last && sequence <= last.sequence", 1.5],
     // No scenario delivers an old call of the third client.
-    ["the random search", "input.from === 3 && last && sequence < last.sequence"],
-  ])("keep the points of stage 1 if that happens in %s of stage 2", async (_, when) => {
-    const server = serverWith(mistakes["allocates in a loop"], when);
+    ["the random search", "input.from === 3 && last && sequence < last.sequence", 7.5],
+  ])(
+    "keep the points of the scenarios that passed if that happens in %s of stage 2",
+    async (_, when, points) => {
+      const server = serverWith(mistakes["allocates in a loop"], when);
 
-    const [checked, graded] = [
-      await runOn({ server }, commands.check),
-      await runOn({ server }, commands.grade),
-    ];
+      const [checked, graded] = [
+        await runOn({ server }, commands.check),
+        await runOn({ server }, commands.grade),
+      ];
 
-    expect(checked.output).toContain("2 of 10 points; 1 of 4 stages passed");
-    expect(graded.output).toContain('"points": 2,');
-    for (const { output } of [checked, graded]) expect(output).toMatch(messages["allocates in a loop"]);
-  });
+      expect(checked.output).toContain(`${points} of 10 points; 1 of 4 stages passed`);
+      expect(graded.output).toContain(`"points": ${points},`);
+      for (const { output } of [checked, graded]) expect(output).toMatch(messages["allocates in a loop"]);
+    },
+  );
 });
 
 describe("verify", { timeout: 60_000 }, () => {

@@ -3,7 +3,7 @@ import { moveOnOverlay, moveOnPlan } from "../../../../src/lab/client/room/instr
 import type { InstructorView } from "../../../../src/lab/host/room.ts";
 
 const viewWith = (fields: object) =>
-  ({ question: null, shown: null, released: null, asked: [], ...fields }) as InstructorView;
+  ({ question: null, shown: null, released: null, asked: [], ...fields }) as unknown as InstructorView;
 const step = { title: "Step", place: null, question: null, own: null };
 const choices = [{ choice: "yes", count: 1, isRight: true }];
 

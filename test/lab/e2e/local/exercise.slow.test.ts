@@ -42,7 +42,7 @@ describeLab("an exercise in the lab", (visit) => {
 
   test("the stub fails, and stepping through the run highlights the line that sent a message", async () => {
     await check();
-    await page.getByText("1 of 13 points.").waitFor();
+    await page.getByText("0 of 13 points.").waitFor();
     await page.getByText("This step breaks the promise rule.").first().waitFor();
     await page.getByRole("button", { name: "Step forward" }).press("Home");
     await page.getByRole("button", { name: "Step forward" }).click();
@@ -58,7 +58,7 @@ describeLab("an exercise in the lab", (visit) => {
     await check();
     await page.getByText("Console output").click();
     expect(await page.locator(".printed pre").textContent()).toContain("kind: 'promise'");
-    await page.getByText("1 of 13 points.").waitFor();
+    await page.getByText("0 of 13 points.").waitFor();
 
     const size = page.viewportSize()!;
     await page.setViewportSize({ width: 390, height: 800 });

@@ -28,14 +28,12 @@ test("the first sheet has three ballots with one vote each, as the question says
 
 test("each ring of the proof is on a box that shows its step", async () => {
   const [whole, told] = await read(({ proofSheets }) => proofSheets.map(({ text }) => text));
-  expect(whole).toMatch(
-    /^b proposes.*Dadar: promised, voted for drains \(1\. votes in b\).*Verdict: chosen/m,
-  );
-  expect(whole).toMatch(/^b′ proposes.*Dadar: closed \(2\. too late\)/m);
+  expect(whole).toMatch(/^b proposes.*Dadar: promised, voted for drains \(votes in b\).*Verdict: chosen/m);
+  expect(whole).toMatch(/^b′ proposes.*Dadar: closed \(too late\)/m);
   expect(whole).toMatch(/^c proposes.*Colaba: promised and reported b′/m);
-  expect(whole).toContain("Dadar: promised and reported b (1. promises c)");
+  expect(whole).toContain("Dadar: promised and reported b (promises c)");
   expect(told).toMatch(
-    /Dadar: voted for drains \(3\. b or higher\).*Colaba: voted for drains \(4\. highest\).*must propose drains/s,
+    /Dadar: voted for drains \(b or higher\).*Colaba: voted for drains \(highest\).*must propose drains/s,
   );
 });
 

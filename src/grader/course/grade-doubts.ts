@@ -15,7 +15,7 @@ import type { Course } from "./course.ts";
 import type { Doubt, InputPaths } from "./doubts.ts";
 
 const adjustmentFor = (grade: Grade, amount: string): string =>
-  `- { student: ${JSON.stringify(grade.student)}, exercise: ${grade.exercise}, ${amount}, because: reviewed, reviewed: ${digestOf(grade)} }`;
+  `- { student: ${JSON.stringify(grade.student)}, exercise: ${grade.exercise}, ${amount}, because: reviewed, reviewed: "${digestOf(grade)}" }`;
 
 /** Lists the grades that rest on a guess, or that the platform contradicts. */
 export function doubtsAboutGrades(grades: readonly Grade[], paths: InputPaths): readonly Doubt[] {

@@ -85,11 +85,8 @@ function withMarks(
   { adjust, weights }: OtherRules,
 ): readonly Grade[] {
   const { course } = rules;
-  const entriesFor = ({ exercise }: Grade) => {
-    const digest = digestOf(grades.find((grade) => grade.exercise === exercise)!);
-    const entries = adjust.filter((entry) => entry.exercise === exercise);
-    return Object.groupBy(entries, ({ reviewed = digest }) => (reviewed === digest ? "current" : "outdated"));
-  };
+  const entries = new Map(grades.map((grade) => [grade.exercise, entriesAbout(grade, adjust)]));
+  const entriesFor = ({ exercise }: Grade) => entries.get(exercise)!;
   const adjustmentsOf = (grade: Grade): readonly Adjustment[] => entriesFor(grade).current ?? [];
   const worth = grades.map((whole) =>
     attemptsOf(whole).map((attempt) => {
@@ -149,8 +146,8 @@ function withMarks(
 }
 
 /**
- * Other adjustments, such as a bonus, do not show that the instructor has reviewed the grade. Nor does a confirmation that does not say
- * for which file it is, unless there is no file, or release 0.6 or an earlier one has issued the grade.
+ * Other adjustments, such as a bonus, do not show that the instructor has reviewed the grade. A confirmation must have the digest of the
+ * reviewed file, unless nothing was submitted or the grade dates from release 0.6 or earlier.
  */
 function decisionIn(adjustments: readonly Adjustment[], grade: Grade): Pick<Marks, "decision"> {
   if (adjustments.some(({ kind }) => kind === "set")) return { decision: "set" };
@@ -197,4 +194,14 @@ function worthIn(verdict: Verdict, of: number, weights: Weights | undefined): Wo
     ...(weights && { weights: weightsIn(verdict, weights) }),
   });
   return { verdict, judged: points, ...(weights && { cases: cases.map((one) => one.of) }), cap: [] };
+}
+
+/** An entry with the digest of another submission is outdated. */
+function entriesAbout(
+  grade: Grade,
+  adjust: readonly Adjustment[],
+): Partial<Record<"current" | "outdated", readonly Adjustment[]>> {
+  const digest = digestOf(grade);
+  const own = adjust.filter(({ exercise }) => exercise === grade.exercise);
+  return Object.groupBy(own, ({ reviewed = digest }) => (reviewed === digest ? "current" : "outdated"));
 }

@@ -49,14 +49,11 @@ export async function defaultExercises(
   return all.filter((slug) => common.includes(slug) || !(extra.has(slug) || isOptional(slug)));
 }
 
-/** The exercises that have as many submissions as any other, or else several, and a quarter of that number. */
+/** The most submitted exercises, and any other with at least two submissions and at least a quarter as many as those. */
 function commonIn(submitted: readonly { readonly slug: string }[]): readonly string[] {
-  const counts = [...Map.groupBy(submitted, ({ slug }) => slug)].map(([slug, { length }]) => ({
-    slug,
-    length,
-  }));
-  const max = Math.max(...counts.map(({ length }) => length));
-  return counts.flatMap(({ slug, length }) => (length >= Math.min(max, Math.max(2, max / 4)) ? slug : []));
+  const groups = [...Map.groupBy(submitted, ({ slug }) => slug)];
+  const max = Math.max(...groups.map(([, { length }]) => length));
+  return groups.flatMap(([slug, { length }]) => (length >= Math.min(max, Math.max(2, max / 4)) ? slug : []));
 }
 
 const assigns = (course: Course | null, slug: string): boolean =>

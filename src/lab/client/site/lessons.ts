@@ -171,14 +171,17 @@ async function readEditTimes({ exercises }: SiteIndex): Promise<EditTimes> {
   return new Map((await Promise.all(found)).flat());
 }
 
-const stubs = new Map<string, string>();
+const cachedFiles = new Map<string, string>();
+
+/** Fetches a file once per visit, so that a check that needs it also works while the server is down. */
+export async function cachedFile(path: string): Promise<string> {
+  const text = cachedFiles.get(path) ?? (await requireFile(path));
+  cachedFiles.set(path, text);
+  return text;
+}
 
 /** An exercise's starter code. */
-export async function stubOf(slug: string): Promise<string> {
-  const stub = stubs.get(slug) ?? (await requireFile(`exercises/${slug}/stub.ts`));
-  stubs.set(slug, stub);
-  return stub;
-}
+export const stubOf = async (slug: string): Promise<string> => cachedFile(`exercises/${slug}/stub.ts`);
 
 let index: Promise<SiteIndex> | undefined;
 

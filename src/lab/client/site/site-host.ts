@@ -1,7 +1,7 @@
 import type { PageHost, WorkFiles } from "../../host/host.ts";
 import { BrowserKernel } from "../in-browser/kernel/browser-kernel.ts";
 import { whenNotComputing, computing, firstResult, watchKernel } from "./background.ts";
-import { lessons, parseSiteJson, requireFile, siteIndex, store, stubOf } from "./lessons.ts";
+import { cachedFile, lessons, parseSiteJson, requireFile, siteIndex, store, stubOf } from "./lessons.ts";
 import type { Exercise } from "../../host/exercises.ts";
 import { afterAttempt, withHint } from "../../../judge/study/progress-record.ts";
 import type { PackedExercise, CaseResult } from "../../../judge/core/index.ts";
@@ -108,15 +108,10 @@ export async function prepareCheck(slug: string): Promise<void> {
 const noChecks =
   "This exercise cannot be checked here, because its checks would give away the solution. Hand in your file to have it graded.";
 
-const customJudges = new Map<string, string>();
-
 /** Fetches the judge of a custom exercise. Returns undefined for built-in exercises, whose judges are in the bundle. */
 async function packedExercise(slug: string): Promise<PackedExercise | undefined> {
   const isOwn = (await siteIndex()).exercises.some((one) => one.slug === slug && one.lesson === "");
-  if (!isOwn) return undefined;
-  const script = customJudges.get(slug) ?? (await requireFile(customJudgeFile(slug)));
-  customJudges.set(slug, script);
-  return { slug, folder: "", script };
+  return isOwn ? { slug, folder: "", script: await cachedFile(customJudgeFile(slug)) } : undefined;
 }
 
 const solutions = new Solutions(store, {

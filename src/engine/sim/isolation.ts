@@ -11,6 +11,7 @@ import {
   type ProtocolTypes,
   isKnownPure,
   RunTwins,
+  type Twins,
 } from "../../protocols/core/index.ts";
 
 /** The code that one node runs. */
@@ -25,7 +26,7 @@ export type NodeCode<V extends ProtocolTypes> = Pick<Protocol<V>, "initial" | "s
 export function isolated<V extends ProtocolTypes>(
   protocol: Protocol<V>,
   keepsStates = false,
-  twins = new RunTwins(),
+  twins: Twins = new RunTwins(),
 ): NodeCode<V> {
   return isKnownPure(protocol) ? protocol : new IsolatedNode(protocol, keepsStates, twins);
 }
@@ -37,7 +38,7 @@ export function isolated<V extends ProtocolTypes>(
 class IsolatedNode<V extends ProtocolTypes> implements NodeCode<V> {
   readonly #protocol: Protocol<V>;
   readonly #keepsStates: boolean;
-  readonly #twins: RunTwins;
+  readonly #twins: Twins;
   /**
    * The latest copies of the persisted value and of a sent message. The next copy shares its unchanged parts with the latest one,
    * which keeps traces and journals small.
@@ -45,7 +46,7 @@ class IsolatedNode<V extends ProtocolTypes> implements NodeCode<V> {
   #lastPersisted: unknown;
   #lastSent: unknown;
 
-  constructor(protocol: Protocol<V>, keepsStates: boolean, twins: RunTwins) {
+  constructor(protocol: Protocol<V>, keepsStates: boolean, twins: Twins) {
     this.#twins = twins;
     this.#keepsStates = keepsStates;
     this.#protocol = protocol;

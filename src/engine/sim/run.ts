@@ -2,6 +2,7 @@ import type { Decided, Explanation, Trace } from "./trace.ts";
 import {
   carriesClientId,
   formatDuration,
+  plainState,
   type Duration,
   type Property,
   type Protocol,
@@ -52,7 +53,7 @@ export function report<V extends ProtocolTypes>(
   if (events < cluster.events.length) cluster.events.length = events;
   return {
     trace: { ...heading, ...(explanation === null ? {} : { explanation }), events: cluster.events },
-    states: nodes.states,
+    states: nodes.states.map(plainState),
     disks: nodes.disks,
     decisions: cluster.decisions,
     endedAt: now,

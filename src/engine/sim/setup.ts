@@ -179,3 +179,9 @@ function nodesIn<V extends ProtocolTypes>(action: Scheduled<V>["action"]): reado
 /** Whether a setup can be run again. A generator or a referee is stateful and can be used only once. */
 export const canRepeat = <V extends ProtocolTypes>({ schedule = [], referee }: Setup<V>): boolean =>
   Array.isArray(schedule) && referee === undefined;
+
+export const readsEveryState = <V extends ProtocolTypes>({
+  onStep,
+  stepInvariants = [],
+  referee,
+}: Setup<V>): boolean => onStep !== undefined || stepInvariants.length > 0 || referee !== undefined;

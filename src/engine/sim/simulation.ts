@@ -1,5 +1,7 @@
 import {
+  isClass,
   normalised,
+  plainState,
   createRandom,
   sameData,
   type Duration,
@@ -31,7 +33,7 @@ import { ProgressGuard, defaultStepLimit, type Progress } from "./progress/guard
 import { computeReachability } from "./progress/reachability.ts";
 import { RequestQueues } from "./request-queues.ts";
 import { report, type Ending, type Run } from "./run.ts";
-import { namesOf, validateAction, type Setup } from "./setup.ts";
+import { namesOf, readsEveryState, validateAction, type Setup } from "./setup.ts";
 import { asPending, CountedRules, scheduleOrder, ScheduleReader } from "./schedule-reader.ts";
 import type { Decided } from "./trace.ts";
 import { Partitions, Transport } from "./transport.ts";
@@ -102,6 +104,7 @@ export class Simulation<V extends ProtocolTypes> implements Environment<V> {
       onStep: setup.onStep,
       environment: this,
       referee: setup.referee,
+      isLive: isClass(setup.protocol) && !readsEveryState(setup),
       choose: (options) => (choices ??= createRandom(setup.seed, "choices")).pick(options),
     });
     this.#scheduleReader = new ScheduleReader(setup.schedule ?? [], this.#names.length);
@@ -116,7 +119,7 @@ export class Simulation<V extends ProtocolTypes> implements Environment<V> {
       (shouldPause) => this.#advance(shouldPause),
       () => {
         const host = this.#cluster.hosts.find(({ runningInput }) => runningInput !== null);
-        return host && { node: host.node, state: host.state, input: host.runningInput! };
+        return host && { node: host.node, state: plainState(host.state), input: host.runningInput! };
       },
     );
     const ended = this.#ended!;
@@ -152,7 +155,7 @@ export class Simulation<V extends ProtocolTypes> implements Environment<V> {
         this.#partitions.areActive ||
         cluster.hosts.some(({ isUp, isPaused }) => !isUp || isPaused) ||
         this.#transport.mayLoseAll,
-      needs: () => protocol.needs?.(cluster.hosts.map(({ state }) => state)) ?? null,
+      needs: () => protocol.needs?.(cluster.hosts.map(({ state }) => plainState(state))) ?? null,
       pending: () => allOf(this.#eventQueue),
       schedule: (mayLookAhead) =>
         this.#scheduleReader.rest(mayLookAhead) ?? (cluster.now > repairedBy ? [] : null),

@@ -1,7 +1,15 @@
-// The simulator runs a twin beside each node of a class.
+// The simulator runs a class on live instances, or beside twins if something reads each state.
 import { expect, test, vi } from "vitest";
-import { reliableNetwork, simulate } from "../../../src/engine/sim/index.ts";
-import { at, choose, milliseconds, Process, protocolOf } from "../../../src/protocols/core/index.ts";
+import { costs, reliableNetwork, simulate } from "../../../src/engine/sim/index.ts";
+import {
+  at,
+  choose,
+  createRandom,
+  milliseconds,
+  nodes,
+  Process,
+  protocolOf,
+} from "../../../src/protocols/core/index.ts";
 
 /** The decisions of one node that gets these requests, 20 ms apart. */
 function decisionsOf(Class: new (around: never) => object, steps: string, more = {}) {
@@ -122,7 +130,7 @@ test("a handler that prints does so once", () => {
   log.mockRestore();
 });
 
-test("an error says which kind of state was lost", () => {
+test("a run that reads each state says which kind of state a copy has lost", () => {
   class Hides extends Process<Hides> {
     static next = 0;
     #count = 0;
@@ -134,10 +142,10 @@ test("an error says which kind of state was lost", () => {
       this.ticket = ++Hides.next;
     }
   }
-  expect(() => decisionsOf(Hides, "count count")).toThrow(
+  expect(() => decisionsOf(Hides, "count count", { onStep() {} })).toThrow(
     "the field `ticket` becomes 2, but on a copy it becomes 1. A copy cannot include #count",
   );
-  expect(() => decisionsOf(Hides, "draw")).toThrow("each time that it takes the same step");
+  expect(() => decisionsOf(Hides, "draw", { onStep() {} })).toThrow("each time that it takes the same step");
 });
 
 test("a wrong number of nodes is refused only if the class uses it", () => {
@@ -151,4 +159,86 @@ test("a wrong number of nodes is refused only if the class uses it", () => {
   }
   expect(decisionsOf(Greets, "self", { nodes: 2 })).toEqual([0]);
   expect(() => decisionsOf(Greets, "all", { nodes: 2 })).toThrow("Write protocolOf(Greets, 2)");
+});
+
+class Tally extends Process<Tally> {
+  static durable = ["seen"] as const;
+  seen = new Map<number, number[]>();
+  ticks = 0;
+  onStart() {
+    this.onTick();
+  }
+  onTick() {
+    this.ticks++;
+    this.setTimer("tick", { min: 500, max: 3_000 });
+  }
+  onAdd({ item }: { item: number }) {
+    this.broadcast("note", { items: this.seen.get(this.id) ?? [], item });
+  }
+  onNote({ items, item }: { items: number[]; item: number }, from: number) {
+    items.push(choose(this, [item, -item]));
+    this.seen.set(from, items);
+    this.save();
+    if (this.seen.size === this.n) this.decide(items);
+  }
+}
+
+function tallySetup(seed: number) {
+  const random = createRandom(seed);
+  const some = (count: number, action: (item: number) => object) =>
+    nodes(count).map((item) =>
+      at(random.integer(0, 30_000), { node: random.integer(0, 2), ...action(item + 1) } as never),
+    );
+  const schedule = [
+    ...some(8, (item) => ({ kind: "request", request: { kind: "add", item } })),
+    ...some(2, () => ({ kind: "crash" })),
+    ...some(4, () => ({ kind: "restart", disk: "kept" })),
+  ];
+  return { protocol: protocolOf(Tally, 3), nodes: 3, seed, schedule };
+}
+
+test.each([
+  ["a time limit", { untilTime: 35_000 }, "time limit"],
+  [
+    "nodes that are busy at the end",
+    { untilTime: 25_000, work: costs({ handle: 900, send: 0, persist: 0 }) },
+    "time limit",
+  ],
+  ["a run that is cut back to its last progress", {}, "no progress"],
+])("live instances give the same run as copies, with %s", (_, more, ending) => {
+  for (const seed of ending === "no progress" ? [1] : [1, 2, 3, 4, 5, 6]) {
+    const setup = { ...tallySetup(seed), ...more } as ReturnType<typeof tallySetup>;
+    const live = simulate(setup);
+    expect(live.ended).toBe(ending);
+    expect(live).toEqual(simulate({ ...setup, onStep() {} }));
+  }
+});
+
+test("a node has one instance, however long the run", () => {
+  let instances = 0;
+  class Counts extends Process<Counts> {
+    number = ++instances;
+    #hidden = 0;
+    count = 0;
+    onCount() {
+      this.count = ++this.#hidden;
+      this.decide(null);
+    }
+  }
+  const instancesFor = (requests: number) => {
+    const schedule = nodes(requests).map((time) =>
+      at(time, { kind: "request", node: 0, request: { kind: "count" } } as const),
+    );
+    instances = 0;
+    const { states } = simulate({
+      protocol: protocolOf(Counts, 1),
+      nodes: 1,
+      seed: 1,
+      schedule,
+      trace: "off",
+    });
+    expect(states[0]!.count).toBe(requests);
+    return instances;
+  };
+  expect(instancesFor(45_000)).toBe(instancesFor(2));
 });

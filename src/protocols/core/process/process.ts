@@ -12,7 +12,7 @@ import { isSparseArray } from "../sparse-array.ts";
 import type { Time } from "../time.ts";
 import { dataOf } from "./fields.ts";
 import { Helpers } from "./helpers.ts";
-import type { FieldsOf, Handlers, Reply, TimerOf } from "./types.ts";
+import type { FieldsOf, Handlers, Reply, Subclass, TimerOf } from "./types.ts";
 
 /** What an instance can ask of the step that it is taking. */
 export interface Surroundings {
@@ -28,7 +28,7 @@ export interface Surroundings {
  * requests and timers of that kind. `onStart()`, if there is one, runs at every start. Pass the class to {@link protocolOf}.
  *
  * A field holds plain data, with a `Set`, a `Map` or a helper object wherever you like, and a message holds only plain data.
- * The first type argument is the class itself, from whose handlers the messages get their types.
+ * The first type argument is the class itself, from whose handlers the messages get their types. A subclass may add handlers.
  *
  * @example
  * class Counter extends Process<Counter, number> {
@@ -76,14 +76,24 @@ export abstract class Process<P, Decision = unknown> {
     fields: { readonly sequence: number; readonly result: unknown },
   ): void;
   /** Sends the message `{ kind, ...fields }`, as its fields are at this moment. */
-  send<Kind extends keyof Handlers<P>>(to: NodeId, kind: Kind, ...[fields]: FieldsOf<P, Kind>): void;
+  send<Kind extends keyof Handlers<Self>, Self = P>(
+    this: Subclass<Self>,
+    to: NodeId,
+    kind: Kind,
+    ...[fields]: FieldsOf<Self, Kind>
+  ): void;
   send(to: NodeId, kind: unknown, fields?: unknown): void {
     this.#around.effects.push({ kind: "send", to, message: messageOf(kind, fields) });
   }
 
   /** Sends a message to every node, including this one. */
-  broadcast<Kind extends keyof Handlers<P>>(kind: Kind, ...fields: FieldsOf<P, Kind>): void {
-    for (let to = 0; to < this.n; to++) this.send(to, kind, ...fields);
+  broadcast<Kind extends keyof Handlers<Self>, Self = P>(
+    this: Subclass<Self>,
+    kind: Kind,
+    ...fields: FieldsOf<Self, Kind>
+  ): void;
+  broadcast(kind: never, ...fields: never): void {
+    for (let to = 0; to < this.n; to++) this.send(to, kind, ...(fields as [never]));
   }
 
   /** Announces a result, such as a chosen value. */
@@ -97,12 +107,14 @@ export abstract class Process<P, Decision = unknown> {
   }
 
   /** Starts or restarts a timer, whose expiry calls the handler of this kind. */
-  setTimer(kind: TimerOf<P>, after: TimerSpan): void {
+  setTimer<Self = P>(this: Subclass<Self>, kind: TimerOf<Self>, after: TimerSpan): void;
+  setTimer(kind: string, after: TimerSpan): void {
     this.#around.effects.push({ kind: "set-timer", timer: kind, after });
   }
 
   /** Stops a timer. */
-  cancelTimer(kind: TimerOf<P>): void {
+  cancelTimer<Self = P>(this: Subclass<Self>, kind: TimerOf<Self>): void;
+  cancelTimer(kind: string): void {
     this.#around.effects.push({ kind: "cancel-timer", timer: kind });
   }
 }

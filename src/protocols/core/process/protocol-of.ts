@@ -10,7 +10,7 @@ const origins = new WeakMap<object, { readonly Class: ProcessClass; readonly n: 
 
 /**
  * The protocol in which each of `n` nodes runs this class. Its `step` is pure, because it runs each handler on a copy of the node's
- * fields. The simulator and the checker compare that with an instance which is never copied, and report a difference as an error.
+ * fields. The checker and the player compare that with an instance which is never copied, and report a difference as an error.
  *
  * @throws TypeError if `durable` names no field of the class.
  * @example
@@ -42,6 +42,10 @@ export function protocolOf<P extends object>(
   origins.set(protocol.step, { Class, n });
   return protocol as unknown as Protocol<ProcessTypes<P>>;
 }
+
+/** Whether the protocol's `step` is that of a class, without a wrapper that could read its states. */
+export const isClass = <V extends ProtocolTypes>(protocol: Protocol<V>): boolean =>
+  origins.has(Reflect.get(protocol, "step"));
 
 /**
  * The protocol for a host that runs it on this many servers. A class that was given another number is refused as soon as it uses

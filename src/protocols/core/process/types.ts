@@ -12,6 +12,12 @@ export type Handlers<P> = {
   ]: P[Key] extends (fields: infer Fields, from: NodeId) => void ? Fields : never;
 };
 
+/**
+ * As the type of `this`, it infers the members of the class in which a call is written. The type `this` itself would leave its
+ * handlers unresolved. `object` admits a class with private members.
+ */
+export type Subclass<Self> = { [Key in keyof Self]: Self[Key] } | object;
+
 /** The answer to a client, for a class that handles its `call` but has no handler for `reply`. */
 export type Reply<P> = "reply" extends keyof Handlers<P>
   ? never

@@ -121,6 +121,35 @@ test("the types follow from the fields and the handlers", () => {
   expect(protocolOf(Wrong, 1).name).toBe("Wrong");
 });
 
+test("a subclass adds messages and timers, which are typed like its base's", () => {
+  class Base extends Process<Base> {
+    onPing({ count }: { count: number }) {
+      this.decide(count);
+    }
+  }
+  class Extended extends Base {
+    #reason = "busy" as const;
+    onRetry() {
+      this.broadcast("nack", { reason: this.#reason });
+      this.send(0, "ping", { count: 1 });
+      this.setTimer("retry", { min: 1, max: 1 });
+    }
+    onNack(_: { reason: "busy" }) {
+      // @ts-expect-error The field has another type.
+      this.send(0, "nack", { reason: "idle" });
+      // @ts-expect-error A timer has no fields.
+      this.cancelTimer("nack");
+    }
+  }
+  const { initial, step } = protocolOf(Extended, 1);
+  const { effects } = step(initial(0), { kind: "timer", timer: "retry" }, { self: 0, now: 0 });
+  expect(effects).toMatchObject([
+    { message: { kind: "nack" } },
+    { message: { kind: "ping" } },
+    { timer: "retry" },
+  ]);
+});
+
 test("a state shows nested collections as sorted arrays, and so does its type", () => {
   class Nested extends Process<Nested> {
     votes: Set<number> | null = null;

@@ -5,7 +5,7 @@ import {
   type Authentication,
 } from "../src/protocols/byzantine/index.ts";
 import { pbft, type Pbft } from "../src/protocols/pbft/index.ts";
-import { counter } from "../src/course/scenarios/monitoring/clients.ts";
+import { counter } from "../src/course/scenarios/comparison/systems.ts";
 import { at, reliableNetwork, simulate } from "../src/engine/sim/index.ts";
 import { WireMeter } from "../src/engine/wire/index.ts";
 import { ed25519, hmac } from "./authentication.ts";

@@ -47,8 +47,8 @@ export const parts: Readonly<Record<string, Part>> = {
   },
   experiments: {
     uses: ["course"],
-    folders: ["charts", "commands"],
-    pure: ["sweeps", "statistics", "catalogue", "charts"],
+    folders: ["charts", "compare", "commands"],
+    pure: ["sweeps", "statistics", "catalogue", "charts", "compare"],
   },
   judge: {
     uses: ["course"],

@@ -129,7 +129,15 @@ export { voteSheet, type VoteSheetOptions } from "./sheet/index.ts";
 export { withPicture, ifItFits, pictureIn, faceOf } from "./playback/pictures.ts";
 export { imageHtml } from "./still/image.ts";
 export { stillStageHtml, stillStageRoom } from "./still/stage.ts";
-export { neutralInk, styleIndices, lineStyle, translucent, seriesStyle } from "./palette.ts";
+export {
+  neutralInk,
+  styleIndices,
+  lineStyle,
+  translucent,
+  lightTheme,
+  okabeIto,
+  seriesStyle,
+} from "./palette.ts";
 export { chart, withNote, panels } from "./plotly/chart.ts";
 export { valuesIn } from "./playback/values.ts";
 export { fieldsOf, isNarratedStart, cardOf, type NodeSnapshot } from "./playback/cards.ts";

@@ -10,7 +10,11 @@ import {
   type Picture,
   type Protocol,
   type ProtocolTypes,
+  majority,
+  majoritySize,
+  type SheetLens,
 } from "../../protocols/core/index.ts";
+import { singleDecreeSheet } from "../../protocols/single-decree/index.ts";
 import { agreement } from "../../protocols/properties/index.ts";
 import { formatCount } from "../../text/index.ts";
 import type { Stage } from "../../tools/verify/index.ts";
@@ -54,6 +58,20 @@ const isFast = ({ round }: Ballot): boolean => round === 1;
 const roundOf = ({ round }: Ballot): string => `round ${round}`;
 const inRounds = (text: string): string => text.replaceAll(/(?:ballot )?(\d+):\d+/g, "round $1");
 
+const withFastRound = (sheet: SheetLens<unknown>): SheetLens<unknown> => ({
+  ...sheet,
+  ...({ isFast, label: roundOf } as object),
+  read: (message) => (isProposal(message) ? [] : sheet.read(message)),
+});
+
+/** The sheet of the listing, with the quorums that it ought to use. */
+export const fastRoundSheet = (n: number): SheetLens<unknown> =>
+  withFastRound({
+    ...(singleDecreeSheet(majority(nodes(n))) as SheetLens<unknown>),
+    isChosenBy: (voters, ballot) =>
+      voters.length >= (isFast(ballot as Ballot) ? Math.ceil((3 * n) / 4) : majoritySize(n)),
+  });
+
 /** The phrases of Paxos in the words of lesson 08, with the clients' messages. */
 function phrasesFor(paxos: Phrasebook<V>): Phrasebook<V> {
   const picture = paxos.picture as Picture<V>;
@@ -71,11 +89,7 @@ function phrasesFor(paxos: Phrasebook<V>): Phrasebook<V> {
     picture: {
       ...picture,
       face: (message, name) => (isProposal(message) ? faceOf(message) : picture.face(message, name)),
-      sheet: {
-        ...sheet,
-        ...({ isFast, label: roundOf } as object),
-        read: (message) => (isProposal(message) ? [] : sheet.read(message)),
-      },
+      sheet: withFastRound(sheet),
     } satisfies Picture<V>,
   };
 }

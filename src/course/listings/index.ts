@@ -55,3 +55,6 @@ export type { Harness };
 export { MultiPaxos } from "./log-program.ts";
 export { Paxos } from "./program.ts";
 export { paxosRun } from "./paxos-protocol.ts";
+export { fastRoundSheet } from "./fast-paxos-checks.ts";
+export { listedLogSheet } from "./log-protocol.ts";
+export { listedPbftSheet } from "./pbft-protocol.ts";

@@ -2,6 +2,7 @@
 import {
   formatBallot,
   formatData,
+  majority,
   nodes,
   protocolOf,
   type LogSheetLens,
@@ -55,8 +56,12 @@ const phrases: Partial<Phrasebook<ListedLog>> = {
   decision: (entry) => `applies ${placed(entry)}`,
 };
 
-function lensOf(habits: LogHabits, n: number): LogSheetLens<unknown, unknown> {
-  const lens = listedLogLens({ voters: nodes(n), isChosenBy: (voters) => habits.isChosenBy(n, voters) });
+export function listedLogSheet(
+  n: number,
+  isChosenBy: LogSheetLens<unknown, unknown>["isChosenBy"] = (voters) =>
+    majority(nodes(n)).isPhase2Quorum(voters),
+): LogSheetLens<unknown, unknown> {
+  const lens = listedLogLens({ voters: nodes(n), isChosenBy });
   const named = <T extends object>(part: T): T =>
     "value" in part ? { ...part, value: commandInWords(part.value) } : part;
   return {
@@ -76,7 +81,7 @@ export function logProtocol(habits: LogHabits, Class: ProcessClass, n: number): 
     disk: () => ({}),
     memory: () => ({}),
     face: ({ kind }) => ({ word: kind, glyphs: [] }),
-    logSheet: lensOf(habits, n),
+    logSheet: listedLogSheet(n, (voters) => habits.isChosenBy(n, voters)),
   };
   const narrated = habits.missing.length > 0 ? protocol : { ...protocol, phrases: { ...phrases, picture } };
   return narrated;

@@ -8,6 +8,7 @@ import {
   type Name,
   type PbftAct as Message,
   type PbftReport as Report,
+  type PbftSheetLens,
   type PbftVote as Vote,
   type Phrasebook,
   type Picture,
@@ -61,8 +62,15 @@ const messages: MessageTable<Message> = {
   },
 };
 
+/** Its quorum is the least that is safe, whatever the program uses. */
+export const listedPbftSheet = (n: number, earlier: readonly LoggedEvent[] = []): PbftSheetLens<Message> => ({
+  quorum: Math.floor((n + Math.floor((n - 1) / 3)) / 2) + 1,
+  read: (message) => (isListed(message) ? message : undefined),
+  earlier,
+});
+
 /**
- * The picture has only a sheet, since an attack shows no stage. Its quorum is the least that is safe, whatever the program uses.
+ * The picture has only a sheet, since an attack shows no stage.
  * @param earlier what had happened before the model starts.
  */
 export function pbftProtocol(
@@ -74,11 +82,7 @@ export function pbftProtocol(
     disk: () => ({}),
     memory: () => ({}),
     face: ({ kind }) => ({ word: kind, glyphs: [] }),
-    pbftSheet: {
-      quorum: Math.floor((n + Math.floor((n - 1) / 3)) / 2) + 1,
-      read: (message) => (isListed(message) ? message : undefined),
-      earlier,
-    },
+    pbftSheet: listedPbftSheet(n, earlier),
   };
   const phrases: Partial<Phrasebook<ListedPbft>> = {
     ...phrasesOfMessages(messages),

@@ -15,8 +15,7 @@ import { agreementOn } from "../../protocols/properties/index.ts";
 import { twoPhaseCommit, type TwoPhaseCommit } from "../../protocols/two-phase-commit/index.ts";
 import { reliableNetwork, simulate, type Network, type Run, type Scheduled } from "../../engine/sim/index.ts";
 import { WireMeter } from "../../engine/wire/index.ts";
-import { commonTiming } from "./comparison/compared-protocols.ts";
-import { opening } from "./comparison/schedule.ts";
+import { commonTiming } from "./comparison/systems.ts";
 import { seedsUpTo } from "./scenario.ts";
 import { constantNetwork, crash, restart, steadyNetwork, submit } from "./schedule.ts";
 import { andheri, bandra, kurla } from "./wards.ts";
@@ -74,6 +73,7 @@ const coordinator: NodeId = 0;
 /** An upper bound on the duration of almost every fault-free transaction. */
 const typicalDuration: Duration = milliseconds(12);
 
+const opening = milliseconds(1_000);
 const begin: Scheduled<CommitTypes> = submit(coordinator, { kind: "propose", value: "transfer 5" }, opening);
 
 /** The coordinator and f - 1 other nodes crash at a random moment of the transaction. */

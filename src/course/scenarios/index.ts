@@ -17,15 +17,7 @@ export {
   chainRules,
   branchesModel,
 } from "./byzantine/branches.ts";
-export {
-  type CommandCost,
-  type FaultTolerantProtocol,
-  faultTolerantProtocols,
-  findFaultTolerantProtocol,
-  type LoadOptions,
-  type Load,
-  loadDefaults,
-} from "./byzantine/cost/command-cost.ts";
+export { measureLoad } from "./byzantine/cost/load.ts";
 export { ed25519, type SignatureCosts } from "./byzantine/cost/signature-costs.ts";
 export {
   type ViewChangeCost,
@@ -58,18 +50,18 @@ export {
   type VoterMoment,
   asIfTold,
 } from "./commit.ts";
-export type { Answered, CalmCosts, CalmOptions, CommandCosts } from "./comparison/command-costs.ts";
+export { Clients, type Service, type Target } from "./comparison/clients.ts";
+export { commandCost } from "./comparison/command-cost.ts";
+export { isSecondFace, lie, withLiars } from "./comparison/faults.ts";
+export { outage } from "./comparison/outage.ts";
 export {
-  comparedProtocols,
-  findComparedProtocol,
-  comparedProtocol,
-  commonTiming,
-  type ComparedProtocol,
-  type ProtocolEntry,
-  type CommonTiming,
-} from "./comparison/compared-protocols.ts";
-export { randomOutage, type FaultSchedule, type ScheduledFault } from "./comparison/schedule.ts";
-export type { FaultEffect, TrialOptions, TrialReport } from "./comparison/trial.ts";
+  isByzantine,
+  type LogName,
+  logNames,
+  logSafety,
+  logSystem,
+  replicasFor,
+} from "./comparison/systems.ts";
 export {
   balanceRegister,
   quorumRegister,
@@ -174,7 +166,7 @@ export {
   quietDayMoments,
   bmcQuietDay,
 } from "./membership/seat.ts";
-export type { CounterPaxos } from "./monitoring/clients.ts";
+export type { CounterPaxos } from "./comparison/systems.ts";
 export {
   type ShrinkingOptions,
   type ShrinkingSummary,

@@ -22,6 +22,7 @@ export {
 export { type Play, ScriptError, play } from "./play.ts";
 export {
   originOf,
+  withOrigin,
   describeViolation,
   PropertyViolation,
   assertNoViolation,
@@ -79,3 +80,4 @@ export { type Changed, whatIf, type Change } from "./what-if.ts";
 export { isolated, type NodeCode } from "./isolation.ts";
 export { UnrepeatableRunError } from "./swarm.ts";
 export { canRepeat } from "./setup.ts";
+export { Agenda, type Moment } from "./agenda.ts";

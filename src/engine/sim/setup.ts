@@ -8,6 +8,7 @@ import type {
   MessageFault,
   Scheduled,
 } from "../../protocols/core/index.ts";
+import type { Agenda } from "./agenda.ts";
 import { validateNetwork, type Network } from "./network.ts";
 import type { Referee, StepTaken } from "./cluster.ts";
 import type { Decided, TraceEvent } from "./trace.ts";
@@ -30,6 +31,8 @@ export interface Setup<V extends ProtocolTypes> {
    * without limits that makes no progress, to see whether a later entry could change that.
    */
   readonly schedule?: Iterable<Scheduled<V>>;
+  /** Requests and faults that are added during the run. @internal */
+  readonly agenda?: Agenda<V>;
   /** Declares that a generated schedule repairs no more faults after this time. An array does not need this setting. */
   readonly repairedBy?: Time;
   /** How long steps keep their nodes busy; see {@link costs}. By default they take no time. */
@@ -176,9 +179,9 @@ function nodesIn<V extends ProtocolTypes>(action: Scheduled<V>["action"]): reado
   }
 }
 
-/** Whether a setup can be run again. A generator or a referee is stateful and can be used only once. */
-export const canRepeat = <V extends ProtocolTypes>({ schedule = [], referee }: Setup<V>): boolean =>
-  Array.isArray(schedule) && referee === undefined;
+/** Whether a setup can be run again. A generator, an agenda or a referee is stateful and can be used only once. */
+export const canRepeat = <V extends ProtocolTypes>({ schedule = [], agenda, referee }: Setup<V>): boolean =>
+  Array.isArray(schedule) && agenda === undefined && referee === undefined;
 
 export const readsEveryState = <V extends ProtocolTypes>({
   onStep,

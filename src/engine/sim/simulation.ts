@@ -17,6 +17,7 @@ import {
   type NetworkFault,
   type NodeFault,
 } from "../../protocols/core/index.ts";
+import { Agenda } from "./agenda.ts";
 import { SimulatedCluster, type Environment, type Referee } from "./cluster.ts";
 import {
   allOf,
@@ -68,6 +69,7 @@ export class Simulation<V extends ProtocolTypes> implements Environment<V> {
   readonly #crashRules: CountedRules<CrashBefore<V>, Effect<V>>;
   readonly #messageFaults: CountedRules<MessageFault<V>, Sent<V>>;
   readonly #scheduleReader: ScheduleReader<V>;
+  readonly #agenda: Agenda<V>;
   readonly #processor: InputProcessor<V>;
   readonly #guard: ProgressGuard<V>;
   #order = 0;
@@ -108,6 +110,7 @@ export class Simulation<V extends ProtocolTypes> implements Environment<V> {
       choose: (options) => (choices ??= createRandom(setup.seed, "choices")).pick(options),
     });
     this.#scheduleReader = new ScheduleReader(setup.schedule ?? [], this.#names.length);
+    this.#agenda = setup.agenda ?? new Agenda();
     this.#processor = new InputProcessor(this.#cluster, setup.work, (host, at) =>
       this.#scheduleCompletion(host, at),
     );
@@ -158,7 +161,8 @@ export class Simulation<V extends ProtocolTypes> implements Environment<V> {
       needs: () => protocol.needs?.(cluster.hosts.map(({ state }) => plainState(state))) ?? null,
       pending: () => allOf(this.#eventQueue),
       schedule: (mayLookAhead) =>
-        this.#scheduleReader.rest(mayLookAhead) ?? (cluster.now > repairedBy ? [] : null),
+        (this.#agenda.nextAt < Infinity ? null : this.#scheduleReader.rest(mayLookAhead)) ??
+        (cluster.now > repairedBy ? [] : null),
       reachability: (ahead) => {
         const faults = ahead.filter((action) => action.kind !== "request");
         const span = { now: cluster.now, until: untilTime };
@@ -181,15 +185,28 @@ export class Simulation<V extends ProtocolTypes> implements Environment<V> {
       if (cluster.steps >= this.#guard.next && this.#guard.isStuck()) return "no progress";
       if (this.#waitingRequests.submitNext(this.#processor, cluster.now)) continue;
       const next = this.#eventQueue.pop();
-      if (next === undefined) return "quiet";
-      if (next.at > untilTime) {
-        cluster.now = untilTime;
-        return "time limit";
+      const { nextAt: momentAt, until } = this.#agenda;
+      const [at, limit] = [Math.min(next?.at ?? Infinity, momentAt), Math.min(untilTime, until)];
+      if (at === Infinity) return "quiet";
+      cluster.now = Math.min(at, limit);
+      if (at > limit) return "time limit";
+      if (next === undefined || at === momentAt) {
+        if (next !== undefined) this.#eventQueue.push(next);
+        this.#takeMoment();
+        continue;
       }
-      cluster.now = next.at;
       this.#dispatch(next);
       // Read the next entry only now, because a generated entry may depend on what has just happened.
       if (next.order === scheduleOrder) this.#scheduleNext();
+    }
+  }
+
+  #takeMoment(): void {
+    const cluster = this.#cluster;
+    for (const action of this.#agenda.takeNext()) {
+      const scheduled = { at: cluster.now, action };
+      validateAction(scheduled, this.#names.length);
+      if (cluster.broken === null) this.#dispatch(asPending(scheduled, scheduleOrder));
     }
   }
 

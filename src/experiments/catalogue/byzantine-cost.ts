@@ -1,6 +1,16 @@
-import { ed25519, faultTolerantProtocols, findFaultTolerantProtocol } from "../../course/scenarios/index.ts";
+import { commandCost, ed25519, measureLoad, replicasFor } from "../../course/scenarios/index.ts";
 import { experiment } from "../sweeps/experiment.ts";
 import { firstProblem, atLeast, memoise, integerBetween } from "../sweeps/helpers.ts";
+
+const variants = {
+  "Multi-Paxos": ["Multi-Paxos", {}],
+  PBFT: ["PBFT", {}],
+  HotStuff: ["HotStuff", {}],
+  // This saves one message delay in each view.
+  "HotStuff, votes to the next leader": ["HotStuff", { votesTo: "next leader" }],
+} as const;
+
+type Variant = keyof typeof variants;
 
 /**
  * Compares the cost of tolerating f crash faults and f Byzantine faults, using the same state machine and the same
@@ -11,7 +21,7 @@ export default experiment({
   name: "byzantine-cost",
   question: "What does it cost to tolerate f Byzantine nodes, compared with f crashed ones?",
   parameters: {
-    protocol: faultTolerantProtocols.map(({ name }) => name),
+    protocol: Object.keys(variants) as Variant[],
     /** The number of faults tolerated. No node is actually faulty in this experiment. */
     f: [1, 2, 3, 4],
     /** The time to verify a signature, in microseconds. Signing takes 0.4 times as long, as with Ed25519. */
@@ -40,15 +50,12 @@ export default experiment({
   },
   refuses: ({ f, check }) => firstProblem(integerBetween(1, 6, { f }), atLeast(0, "µs", { check })),
   run({ protocol, f, check }, seed) {
-    const { replicas, delays, messages, bytes, signaturesChecked } = singleCommandCosts(protocol, f);
+    const [name, variant] = variants[protocol];
+    const { delays, messages, bytes, signaturesChecked } = singleCommandCosts(protocol, f);
     const signatures = { sign: 0.4 * check, check };
-    const { perSecond, latency, messagesPerCommand } = findFaultTolerantProtocol(protocol).loaded({
-      f,
-      seed,
-      signatures,
-    });
+    const { perSecond, latency, messagesPerCommand } = measureLoad(name, { f, seed, signatures, ...variant });
     return {
-      nodes: replicas,
+      nodes: replicasFor(name, f),
       messages,
       delays,
       bytes: bytes / 1_000,
@@ -61,6 +68,7 @@ export default experiment({
 });
 
 /** The cost of a single command in an idle cluster, which does not depend on the seed. */
-const singleCommandCosts = memoise((protocol: string, f: number) =>
-  findFaultTolerantProtocol(protocol).alone(f),
-);
+const singleCommandCosts = memoise((protocol: Variant, f: number) => {
+  const [name, variant] = variants[protocol];
+  return commandCost(name, { f, clientAt: "its own", ...variant });
+});

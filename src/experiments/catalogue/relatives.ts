@@ -1,4 +1,4 @@
-import { comparedProtocols, findComparedProtocol, randomOutage } from "../../course/scenarios/index.ts";
+import { commandCost, logNames, outage, replicasFor, type LogName } from "../../course/scenarios/index.ts";
 import { experiment } from "../sweeps/experiment.ts";
 import { memoise, integerBetween } from "../sweeps/helpers.ts";
 
@@ -10,7 +10,7 @@ export default experiment({
   name: "relatives",
   question: "What does each replicated log protocol cost, and how long is it unavailable when f nodes crash?",
   parameters: {
-    protocol: comparedProtocols.map(({ name }) => name),
+    protocol: logNames,
     /** The number of crashes, which is also the number that the cluster is sized to tolerate. */
     f: [1, 2],
   },
@@ -38,26 +38,30 @@ export default experiment({
   },
   refuses: ({ f }) => integerBetween(1, 4, { f }),
   run({ protocol, f }, seed) {
-    const contestant = findComparedProtocol(protocol);
-    const { atLeader, atFollower, idleMessages } = costsOf(protocol, f);
-    const report = contestant.trial(f, { schedule: randomOutage({ f, seed }), seed, rate: 200 });
+    const [atLeader, atFollower] = costsOf(protocol, f);
+    const report = outage(protocol, f, seed);
     if (report.problem !== null) throw new Error(report.problem);
     return {
       gap: report.gap / 1_000,
-      delays: atLeader?.delays ?? null,
-      messages: atLeader?.messages ?? null,
-      delaysAtFollower: atFollower?.delays ?? null,
-      bytes: atLeader?.bytes ?? null,
-      idle: idleMessages,
-      nodes: contestant.nodesFor(f),
+      delays: atLeader.delays,
+      messages: atLeader.messages,
+      delaysAtFollower: atFollower.delays,
+      bytes: atLeader.bytes,
+      idle: atLeader.idleMessages,
+      nodes: replicasFor(protocol, f),
       median: report.latency.p50 / 1_000,
       p99: report.latency.p99 / 1_000,
-      unanswered: report.asked - report.answered,
+      unanswered: report.unanswered,
       lost: report.lost,
       doubled: report.doubled,
     };
   },
 });
 
-/** One seed is enough, because without faults and with a constant latency only the first election depends on the seed. */
-const costsOf = memoise((protocol: string, f: number) => findComparedProtocol(protocol).calm({ f, seed: 1 }));
+const costsOf = memoise(
+  (protocol: LogName, f: number) =>
+    [
+      commandCost(protocol, { f, clientAt: "leader" }),
+      commandCost(protocol, { f, clientAt: "follower" }),
+    ] as const,
+);

@@ -172,7 +172,10 @@ function xAxis({ parameters }: Sweep, x: string, kind: Against["kind"], isLog: b
     const ticktext = labels.map((label) => wrapText(label, 13, 90).join("<br>"));
     return { type: "category", tickmode: "array", tickvals: labels, ticktext };
   }
-  const values = parameters[x] as readonly number[];
+  return numericAxis(parameters[x] as readonly number[], isLog);
+}
+
+export function numericAxis(values: readonly number[], isLog: boolean): object {
   const isSparse = values.length <= maxErrorBars;
   const ticks = isSparse ? ticksAt(values, isLog ? Math.log : (value) => value) : {};
   return isLog ? { type: "log", ...ticks } : { zeroline: false, ...ticks };

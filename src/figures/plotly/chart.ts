@@ -142,7 +142,7 @@ const legendBelow: Partial<Layout["legend"]> = {
 };
 
 /** In pixels: the space for each panel's heading, and the top, bottom and left margins of the figure. */
-const [heading, top, bottom, left] = [44, 76, 100, 56];
+const [usualHeading, top, bottom, left] = [44, 76, 100, 56];
 
 /**
  * Several panels share a fixed height, so that all of them are on a laptop's screen together with the x axis, the legend and a
@@ -150,18 +150,19 @@ const [heading, top, bottom, left] = [44, 76, 100, 56];
  */
 function panelHeight(count: number): number {
   const [shared, min, max] = [424, 64, 230];
-  return Math.max(min, Math.min(max, Math.floor((shared - (count - 1) * heading) / count)));
+  return Math.max(min, Math.min(max, Math.floor((shared - (count - 1) * usualHeading) / count)));
 }
 
 /**
  * Lays out stacked panels with a shared x axis. Each title goes above its panel, where it fits on any screen.
  *
- * @param height - The height of each panel, in pixels.
+ * @param height - The height of each panel, in pixels, and `heading` that of the space above it.
  */
 export function panels(
   titles: readonly string[],
   yaxis: Partial<Layout["yaxis"]>,
   height = panelHeight(titles.length),
+  heading = usualHeading,
 ): { readonly axes: readonly string[]; readonly layout: Partial<Layout> } {
   const all = titles.length * height + (titles.length - 1) * heading;
   const edges = titles.map((_, index) => {

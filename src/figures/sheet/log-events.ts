@@ -108,7 +108,10 @@ class Reader {
     this.#sent.push([node, act]);
     this.events.push({ kind: "send", node, message: act });
     if (act.kind === "propose") this.#phaseOneOf(act).hasProposed = true;
-    if (this.#lens.isOwnReplySilent && !this.#requests.has(keyOf(node, act))) this.#replyToSelf(node, act);
+    const earlier = this.#requests.get(keyOf(node, act));
+    // A liar that proposes two values votes for both.
+    const isNew = earlier === undefined || (act.kind === "propose" && !sameData(earlier, act));
+    if (this.#lens.isOwnReplySilent && isNew) this.#replyToSelf(node, act);
   }
 
   deliver(from: NodeId, node: NodeId, act: LogAct): void {

@@ -33,10 +33,15 @@ import { now, patience, TimeLimitError, withTimeLimit } from "./time-limit.ts";
 export function simulate<V extends ProtocolTypes>(setup: Setup<V>): Run<V> {
   // The limit may also end a process that was only suspended or starved. The run then starts again, which nobody must notice.
   const mayRestart = canRepeat(setup) && setup.observer === undefined && setup.onStep === undefined;
-  if (!mayRestart || findHost().name === "terminal") return simulateUnwatched(setup);
+  return mayRestart ? simulateWatched(() => setup) : simulateUnwatched(setup);
+}
+
+/** @param setup is called again if the run has to start again. */
+export function simulateWatched<V extends ProtocolTypes>(setup: () => Setup<V>): Run<V> {
+  if (findHost().name === "terminal") return simulateUnwatched(setup());
   for (let attempt = 0; ; attempt++) {
     try {
-      return simulateInParts(setup, watching(patience(attempt) * (partSeconds + stepLimits.seconds)));
+      return simulateInParts(setup(), watching(patience(attempt) * (partSeconds + stepLimits.seconds)));
     } catch (error) {
       if (!(error instanceof TimeLimitError)) throw error;
     }

@@ -6,13 +6,7 @@ import {
   seconds,
   type ProtocolTypes,
 } from "../../../src/protocols/core/index.ts";
-import {
-  bmcDuel,
-  commitTrial,
-  contention,
-  movingMembers,
-  randomOutage,
-} from "../../../src/course/scenarios/index.ts";
+import { bmcDuel, commitTrial, contention, movingMembers } from "../../../src/course/scenarios/index.ts";
 import type { TraceEvent } from "../../../src/engine/sim/index.ts";
 import { seedsUpTo } from "../../../src/course/scenarios/scenario.ts";
 import { mean } from "./support.ts";
@@ -67,12 +61,6 @@ describe("a scenario's random stream", () => {
       (seed) => commitTrial({ protocol: "Two-phase commit", f: 1, seed }).crashedAfter,
       0,
       milliseconds(12),
-    ],
-    [
-      "the crash of a leader",
-      (seed) => randomOutage({ f: 1, seed }).troubles[0]!.from - milliseconds(1_500),
-      0,
-      milliseconds(500),
     ],
   ])("differs from the network's stream for %s", (_, drawn, least, most) => {
     const alike = seeds.slice(0, 20).filter((seed) => {

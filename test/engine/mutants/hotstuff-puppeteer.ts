@@ -13,7 +13,7 @@ import {
   type ViewCertificate,
   type SealedRequest,
 } from "../../../src/protocols/hotstuff/index.ts";
-import { counter } from "../../../src/course/scenarios/monitoring/clients.ts";
+import { counter } from "../../../src/course/scenarios/comparison/systems.ts";
 
 export type TallyHotStuff = HotStuff<number, number, number>;
 type Command = Block<number>;

@@ -9,15 +9,9 @@ import {
   type Time,
 } from "../../../protocols/core/index.ts";
 import { directly, jointly, oneByOne } from "../../../protocols/multi-paxos/index.ts";
-import { Meter } from "../../../engine/monitoring/index.ts";
-import type { Decided, Scheduled, TraceEvent } from "../../../engine/sim/index.ts";
-import {
-  Clients,
-  counterSystem,
-  lazySchedule,
-  type CounterPaxos,
-  type Moment,
-} from "../monitoring/clients.ts";
+import type { Decided, Moment, Scheduled, TraceEvent } from "../../../engine/sim/index.ts";
+import { monitoredRun } from "../comparison/run.ts";
+import { counterSystem, type CounterPaxos } from "../comparison/systems.ts";
 import { numbersBelow, scenario, type Scenario, type SeededOptions } from "../scenario.ts";
 import { crash, submit } from "../schedule.ts";
 
@@ -59,37 +53,25 @@ export const movingMembers: Scenario<MovingOptions, CounterPaxos, MovingSummary>
     trace: "full",
   },
   story(options) {
-    const { window, rate, endsAt, trace } = options;
-    const { protocol, properties, lens, sessions } = counterSystem({
-      nodes: everybody.length,
-      quorums: majority(oldMembers),
-      window,
-    });
-    const clients = new Clients<CounterPaxos>(everybody.length, sessions);
-    const meter = new Meter<CounterPaxos>(lens);
-    const move = administrator(options, clients);
-    return {
-      protocol,
-      nodes: everybody.length,
-      schedule: lazySchedule([...clients.start(rate, seconds(1), endsAt - seconds(2)), ...move.moments]),
+    const { seed, window, rate, endsAt, trace } = options;
+    const system = counterSystem({ nodes: everybody.length, quorums: majority(oldMembers), window });
+    const move = administrator(options);
+    const { run, metrics } = monitoredRun(system, {
+      seed,
+      story: (clients) => [...clients.start(rate, seconds(1), endsAt - seconds(2)), ...move.moments],
       clients: move.requestNextStep,
-      properties,
       trace,
-      observer: (event) => {
-        meter.observe(event);
-        clients.observe(event);
-        move.observe(event);
-      },
+      observer: move.observe,
       untilTime: endsAt,
-      untilSteps: Infinity,
+    });
+    const { asked, succeeded: answered } = metrics.proposals;
+    const { took, slots } = move.result;
+    const survived = took !== null && answered === asked;
+    const problem = run.violation?.problem ?? null;
+    return {
+      run,
       groupOf: (node) => (node < 3 ? "old" : "new"),
-      summary(run) {
-        const { asked, succeeded: answered } = meter.metrics(endsAt).proposals;
-        const { took, slots } = move.result;
-        const survived = took !== null && answered === asked;
-        const problem = run.violation?.problem ?? null;
-        return { took, slots, asked, answered, survived, problem };
-      },
+      summary: { took, slots, asked, answered, survived, problem },
     };
   },
 });
@@ -103,7 +85,7 @@ const replacements = everybody.slice(3);
 const startsAt: Time = seconds(2);
 
 /** Drives the change: requests one configuration after another, and injects the crashes along the way. */
-function administrator({ way, crashes, seed, endsAt }: MovingOptions, clients: Clients<CounterPaxos>) {
+function administrator({ way, crashes, seed, endsAt }: MovingOptions) {
   const steps = moves[way](oldMembers, replacements);
   const result: { took: Duration | null; slots: number | null } = { took: null, slots: null };
   const down = new Set<NodeId>();
@@ -144,7 +126,7 @@ function administrator({ way, crashes, seed, endsAt }: MovingOptions, clients: C
       at: startsAt + index * retryInterval,
       actions: (at) => {
         if (index === 0) firstSlot = nextSlot;
-        return [...clients.leaveCrashedNodes(at), ...submitNextConfiguration(at).map(({ action }) => action)];
+        return submitNextConfiguration(at).map(({ action }) => action);
       },
     }),
   );

@@ -20,9 +20,10 @@ import {
   type Metrics,
   type RuleScore,
 } from "../../../engine/monitoring/index.ts";
-import { reliableNetwork } from "../../../engine/sim/index.ts";
+import type { Moment } from "../../../engine/sim/index.ts";
 import { scenario, type Scenario, type SeededOptions } from "../scenario.ts";
-import { counterSystem, runWithClients, type CounterPaxos, type Moment } from "./clients.ts";
+import { monitoredRun } from "../comparison/run.ts";
+import { counterSystem, type CounterPaxos } from "../comparison/systems.ts";
 
 export interface ShrinkingOptions extends SeededOptions {
   readonly nodes: number;
@@ -78,11 +79,9 @@ export const shrinkingCluster: Scenario<ShrinkingOptions, CounterPaxos, Shrinkin
     const system = counterSystem({ nodes, quorums: quorumsOf(options) });
     const { lens } = system;
     let leader: NodeId | null = null;
-    const { run, metrics } = runWithClients(system, {
-      nodes,
+    const { run, metrics } = monitoredRun(system, {
       seed,
-      network: reliableNetwork,
-      endsAt: until,
+      untilTime: until,
       trace: "full",
       story: (clients, meter) => [
         ...clients.start(options.rate, startsAt, until - seconds(1)),
@@ -176,11 +175,9 @@ export const flappingNode: Scenario<FlappingOptions, CounterPaxos, FlappingSumma
   story(options) {
     const { seed, nodes, isSticky, endsAt, trace } = options;
     let flapper: NodeId | undefined;
-    const { run, metrics } = runWithClients(counterSystem({ nodes, isSticky }), {
-      nodes,
+    const { run, metrics } = monitoredRun(counterSystem({ nodes, isSticky }), {
       seed,
-      network: reliableNetwork,
-      endsAt,
+      untilTime: endsAt,
       trace,
       story: (clients, meter) => [
         ...clients.start(options.rate, startsAt, endsAt - seconds(1)),

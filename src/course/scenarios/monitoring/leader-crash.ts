@@ -11,7 +11,9 @@ import type { Metrics, Silence } from "../../../engine/monitoring/index.ts";
 import type { Network, Run } from "../../../engine/sim/index.ts";
 import { scenario, type Scenario, type SeededOptions } from "../scenario.ts";
 import { reliableNetwork } from "../schedule.ts";
-import { counterSystem, crashAndRestart, runWithClients, type CounterPaxos } from "./clients.ts";
+import { crashAndRestart } from "../comparison/faults.ts";
+import { monitoredRun } from "../comparison/run.ts";
+import { counterSystem, type CounterPaxos } from "../comparison/systems.ts";
 
 export interface LeaderCrashOptions extends SeededOptions {
   readonly nodes: number;
@@ -91,19 +93,15 @@ export const leaderCrash: Scenario<LeaderCrashOptions, CounterPaxos, LeaderCrash
       ...(quorums === null ? {} : { quorums: flexible(nodesOf(nodes), quorums) }),
     });
     let victim: NodeId | null = null;
-    const { run, metrics } = runWithClients(system, {
-      nodes,
+    const { run, metrics } = monitoredRun(system, {
       seed,
       network: reliableNetwork(latency),
-      endsAt,
+      untilTime: endsAt,
       repairedBy: restartAt ?? crashAt,
       trace,
       story: (clients, meter) => [
         ...clients.start(rate, seconds(1), endsAt - seconds(1)),
-        ...crashAndRestart(
-          { at: crashAt, restartAt, victims: () => victimsOf(crashes, meter.leader) },
-          clients,
-        ),
+        ...crashAndRestart({ at: crashAt, restartAt, victims: () => victimsOf(crashes, meter.leader) }),
       ],
       observer: (event) => {
         if (event.kind === "crash") victim = event.node;

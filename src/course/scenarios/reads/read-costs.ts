@@ -1,7 +1,9 @@
 import { milliseconds, seconds, type NodeId, type Time } from "../../../protocols/core/index.ts";
 import type { Read } from "../../../protocols/multi-paxos/index.ts";
-import { Meter, type Distribution } from "../../../engine/monitoring/index.ts";
-import { counterSystem, lazySchedule, type CounterPaxos, type Moment } from "../monitoring/clients.ts";
+import { type Distribution } from "../../../engine/monitoring/index.ts";
+import type { Moment } from "../../../engine/sim/index.ts";
+import { monitoredRun } from "../comparison/run.ts";
+import { counterSystem, type CounterPaxos } from "../comparison/systems.ts";
 import { scenario, type Scenario, type SeededOptions } from "../scenario.ts";
 
 export interface ReadingOptions extends SeededOptions {
@@ -35,38 +37,33 @@ export const reading: Scenario<ReadingOptions, CounterPaxos, ReadingSummary> = s
   title: "Clients read a replicated counter",
   defaults: { seed: 1, nodes: 5, by: "log", at: "leader", rate: 200, endsAt: seconds(3), trace: "full" },
   story(options) {
-    const { nodes, endsAt, trace } = options;
-    const { protocol, properties, lens } = counterSystem({ nodes, clockDrift: 0.05 });
-    const meter = new Meter<CounterPaxos>(lens);
+    const { seed, nodes, endsAt, trace } = options;
     let reader: NodeId | null = null;
     let sent = 0;
-    const readers = scheduleReads(options, () => (reader ??= readerFor(options, meter.leader)));
-    return {
-      protocol,
-      nodes,
-      schedule: lazySchedule([firstWrite, ...readers]),
-      properties,
+    const { run, metrics } = monitoredRun(counterSystem({ nodes, clockDrift: 0.05 }), {
+      seed,
+      story: (_, meter) => [
+        firstWrite,
+        ...scheduleReads(options, () => (reader ??= readerFor(options, meter.leader))),
+      ],
       trace,
       observer: (event) => {
-        meter.observe(event);
         if (event.kind === "send" && event.at >= startsAt && !isHeartbeat(event.message)) sent++;
       },
       untilTime: endsAt,
-      untilSteps: Infinity,
-      summary(run) {
-        const { proposals } = meter.metrics(endsAt);
-        // Do not count the initial write.
-        const answered = proposals.succeeded - 1;
-        return {
-          reader,
-          asked: proposals.asked - 1,
-          answered,
-          latency: proposals.timeToDecide,
-          messagesPerRead: answered <= 0 ? null : sent / answered,
-          problem: run.violation?.problem ?? null,
-        };
-      },
+    });
+    const { proposals } = metrics;
+    // Do not count the initial write.
+    const answered = proposals.succeeded - 1;
+    const summary = {
+      reader,
+      asked: proposals.asked - 1,
+      answered,
+      latency: proposals.timeToDecide,
+      messagesPerRead: answered <= 0 ? null : sent / answered,
+      problem: run.violation?.problem ?? null,
     };
+    return { run, summary };
   },
 });
 

@@ -1,13 +1,14 @@
 import {
   milliseconds,
   seconds,
+  type Answered,
   type Duration,
   type NodeId,
   type Time,
   type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import type { Scheduled, TraceEvent } from "../../../engine/sim/index.ts";
-import type { ComparedSystem } from "../../scenarios/comparison/compared-protocols.ts";
+import type { LogSystem } from "../../scenarios/comparison/systems.ts";
 
 /** A site: one of three buildings in Mumbai or, for the case with two continents, one of three cities. */
 export type Place = "Bandra" | "Kurla" | "Dadar" | "Mumbai" | "Frankfurt" | "Singapore";
@@ -133,7 +134,7 @@ const retryTimeout: Duration = milliseconds(600);
 export class Customers<V extends ProtocolTypes> {
   readonly answers: Answer[] = [];
   readonly #places: readonly Place[];
-  readonly #system: ComparedSystem<V>;
+  readonly #system: LogSystem<V>;
   readonly #read: (client: number) => V["request"];
   readonly #waiting = new Map<number, Customer>();
   readonly #down = new Set<NodeId>();
@@ -142,7 +143,7 @@ export class Customers<V extends ProtocolTypes> {
   #highestReturned = 0;
   #count = 0;
 
-  constructor(places: readonly Place[], system: ComparedSystem<V>, read: (client: number) => V["request"]) {
+  constructor(places: readonly Place[], system: LogSystem<V>, read: (client: number) => V["request"]) {
     this.#places = places;
     this.#system = system;
     this.#read = read;
@@ -156,10 +157,10 @@ export class Customers<V extends ProtocolTypes> {
       this.#copies[event.node] = 0;
     }
     if (event.kind !== "decide") return;
-    const { logEventIn, sessions } = this.#system;
+    const { logEventIn, answerIn } = this.#system;
     const applied = logEventIn(event.decision);
     if (applied?.kind === "applied") this.#copies[event.node]! += applied.executed.length;
-    const answer = sessions.answered(event.decision);
+    const answer = answerIn(event.decision) as Answered<number> | null;
     const customer = answer && this.#waiting.get(answer.client);
     if (!answer || !customer) return;
     this.#waiting.delete(answer.client);
@@ -200,7 +201,7 @@ export class Customers<V extends ProtocolTypes> {
     const node = this.#nearest(customer.place, excluded) ?? 0;
     this.#waiting.set(client, { ...customer, node, since: now });
     const request = customer.isWrite
-      ? this.#system.sessions.ask({ kind: "execute", client, sequence: 0, command: 1 })
+      ? { kind: "execute", client, sequence: 0, command: 1 }
       : this.#read(client);
     return [{ kind: "request", node, request }];
   }

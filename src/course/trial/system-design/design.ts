@@ -8,11 +8,13 @@ import {
   type Time,
   type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
-import { logEventIn } from "../../../protocols/multi-paxos/index.ts";
 import { mimeBundle, table, withDisplay } from "../../../figures/index.ts";
-import type { ComparedSystem } from "../../scenarios/comparison/compared-protocols.ts";
-import { findComparedProtocol } from "../../scenarios/index.ts";
-import { counterSystem, type CounterPaxos } from "../../scenarios/monitoring/clients.ts";
+import {
+  counterSystem,
+  logSystem,
+  type CounterPaxos,
+  type LogSystem,
+} from "../../scenarios/comparison/systems.ts";
 import { anyGroupOf } from "../../scenarios/quorums.ts";
 import { siteLatency, type Answer, type Case, type Place } from "./cases.ts";
 
@@ -47,7 +49,7 @@ export interface DesignOptions extends Omit<Design, "reads"> {
 /** Builds the designed system and passes it to `use`, along with a function that creates a read request. */
 export function withSystem<T>(
   { protocol, places, quorums, reads, patience: electionTimeout = 300 }: DesignOptions,
-  use: <V extends ProtocolTypes>(system: ComparedSystem<V>, read: (client: number) => V["request"]) => T,
+  use: <V extends ProtocolTypes>(system: LogSystem<V>, read: (client: number) => V["request"]) => T,
 ): T {
   const count = places.length;
   const timing = timingFor(protocol, places, milliseconds(electionTimeout));
@@ -58,9 +60,12 @@ export function withSystem<T>(
     if (reads === "by quorum") throw new RangeError("In this lab, only Multi-Paxos supports quorum reads.");
     if (protocol === "PBFT" && count < 4)
       throw new RangeError(`PBFT needs at least 4 machines; you have ${count}.`);
-    return findComparedProtocol(protocol).within(count, timing, (system) =>
-      use(system, (client) => system.sessions.ask({ kind: "execute", client, sequence: 0, command: 0 })),
-    );
+    return use(logSystem(protocol, { replicas: count, timing }), (client) => ({
+      kind: "execute",
+      client,
+      sequence: 0,
+      command: 0,
+    }));
   }
   const system = counterSystem({
     nodes: count,
@@ -69,7 +74,7 @@ export function withSystem<T>(
     ...(reads === "by lease" && { clockDrift: 0.05 }),
   });
   const by = reads === "by lease" ? "lease" : reads === "by quorum" ? "quorum" : "log";
-  return use<CounterPaxos>({ ...system, logEventIn }, (client) => ({
+  return use<CounterPaxos>(system, (client) => ({
     kind: "read",
     client,
     sequence: 0,

@@ -7,9 +7,8 @@ import {
   type ProtocolTypes,
 } from "../../../protocols/core/index.ts";
 import { AlarmMonitor, distributionOf, Meter, quorumDistance } from "../../../engine/monitoring/index.ts";
-import { simulate, type Network, type Scheduled } from "../../../engine/sim/index.ts";
-import type { ComparedSystem } from "../../scenarios/comparison/compared-protocols.ts";
-import { lazySchedule, type Moment } from "../../scenarios/monitoring/clients.ts";
+import { Agenda, simulate, type Moment, type Network, type Scheduled } from "../../../engine/sim/index.ts";
+import type { LogSystem } from "../../scenarios/comparison/systems.ts";
 import {
   cases,
   cityOf,
@@ -64,7 +63,7 @@ export function playNight(name: CaseName, design: DesignOptions): ShownTrialRun 
 function play<V extends ProtocolTypes>(
   businessCase: Case,
   design: DesignOptions,
-  system: ComparedSystem<V>,
+  system: LogSystem<V>,
   read: (client: number) => V["request"],
 ): TrialRun {
   const { places, alarm = "none" } = design;
@@ -106,7 +105,7 @@ function play<V extends ProtocolTypes>(
     nodes: places.length,
     seed: seedWhereFirstLeads(system, places),
     network: networkOf(places),
-    schedule: lazySchedule(moments),
+    agenda: new Agenda(moments),
     trace: "off",
     decisions: "off",
     observer: (event) => {
@@ -205,7 +204,7 @@ function faultActions<V extends ProtocolTypes>(
 
 /** Finds a seed for which node 0 is the first leader, falling back to 1. */
 function seedWhereFirstLeads<V extends ProtocolTypes>(
-  { protocol, lens }: ComparedSystem<V>,
+  { protocol, lens }: LogSystem<V>,
   places: readonly Place[],
 ): number {
   for (let seed = 1; seed < 100; seed++) {

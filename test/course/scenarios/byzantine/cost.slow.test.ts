@@ -1,9 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { milliseconds } from "../../../../src/protocols/core/index.ts";
 import {
-  findFaultTolerantProtocol,
-  faultTolerantProtocols,
+  commandCost,
+  measureLoad,
+  replicasFor,
   viewChangeCosts,
+  type LogName,
 } from "../../../../src/course/scenarios/index.ts";
 import { unsigned } from "../../../support/fixtures/scenarios/byzantine/unsigned.ts";
 
@@ -23,30 +25,37 @@ const byHand: Readonly<Record<string, { messages: (n: number) => number; delays:
   "HotStuff, votes to the next leader": { messages: (n) => n + 4 * 2 * (n - 1) + n, delays: () => 9 },
 };
 
-describe.each(faultTolerantProtocols)(
-  "$name with a single command",
-  ({ name, tolerates, alone, replicasFor }) => {
-    it.each([1, 2])("has the replica, message and delay counts of its paper, f = %i", (f) => {
-      const { replicas, messages, delays, bytes, signaturesChecked } = alone(f);
-      const { messages: expected, delays: time } = byHand[name]!;
-      expect(replicas).toBe(tolerates === "lies" ? 3 * f + 1 : 2 * f + 1);
-      expect(replicas).toBe(replicasFor(f));
-      expect(messages).toBeCloseTo(expected(replicas), 9);
-      expect(delays).toBe(time(replicas));
-      // No message is shorter than its headers; where nobody believes anybody, each carries a signature.
-      expect(bytes / messages).toBeGreaterThan(tolerates === "lies" ? 44 + 64 : 44);
-      expect(signaturesChecked > 0).toBe(tolerates === "lies");
+describe.each([
+  ["Multi-Paxos", "Multi-Paxos", {}],
+  ["PBFT", "PBFT", {}],
+  ["HotStuff", "HotStuff", {}],
+  ["HotStuff, votes to the next leader", "HotStuff", { votesTo: "next leader" }],
+] as const)("%s with a single command", (title, name, variant) => {
+  it.each([1, 2])("has the replica, message and delay counts of its paper, f = %i", (f) => {
+    const { messages, delays, bytes, signaturesChecked } = commandCost(name, {
+      f,
+      clientAt: "its own",
+      ...variant,
     });
-  },
-);
+    const { messages: expected, delays: time } = byHand[title]!;
+    const [replicas, isSigned] = [replicasFor(name, f), name !== "Multi-Paxos"];
+    expect(replicas).toBe(isSigned ? 3 * f + 1 : 2 * f + 1);
+    expect(messages).toBeCloseTo(expected(replicas), 9);
+    expect(delays).toBe(time(replicas));
+    // No message is shorter than its headers; where nobody believes anybody, each carries a signature.
+    expect(bytes / messages).toBeGreaterThan(isSigned ? 44 + 64 : 44);
+    expect(signaturesChecked > 0).toBe(isSigned);
+  });
+});
 
 describe("under load", () => {
   const short = { seed: 1, warmUp: milliseconds(60), length: milliseconds(60), clients: 150, batch: 25 };
-  const underLoad = (name: string, f: number, more = {}) =>
-    findFaultTolerantProtocol(name).loaded({ ...short, f, ...more });
+  const underLoad = (name: LogName, f: number, more = {}) => measureLoad(name, { ...short, f, ...more });
 
   it("Paxos has higher throughput than PBFT and HotStuff, and signatures slow PBFT down", () => {
-    const [paxos, pbft, hotStuff] = faultTolerantProtocols.map(({ name }) => underLoad(name, 1).perSecond);
+    const [paxos, pbft, hotStuff] = (["Multi-Paxos", "PBFT", "HotStuff"] as const).map(
+      (name) => underLoad(name, 1).perSecond,
+    );
     expect(paxos!).toBeGreaterThan(4 * pbft!);
     expect(pbft!).toBeGreaterThan(hotStuff!);
     expect(
@@ -55,7 +64,7 @@ describe("under load", () => {
   });
 
   it("HotStuff sends more messages than PBFT with f = 1, and fewer with f = 4", () => {
-    const messageCost = (name: string, f: number): number => underLoad(name, f).messagesPerCommand;
+    const messageCost = (name: LogName, f: number): number => underLoad(name, f).messagesPerCommand;
     expect(messageCost("HotStuff", 1)).toBeGreaterThan(messageCost("PBFT", 1));
     expect(messageCost("HotStuff", 4)).toBeLessThan(messageCost("PBFT", 4));
   });

@@ -1,16 +1,12 @@
-import {
-  milliseconds,
-  type NodeId,
-  type Time,
-  type ProtocolTypes,
-} from "../../../../protocols/core/index.ts";
-import { askedAndExecuted, type HotStuff } from "../../../../protocols/hotstuff/index.ts";
-import { askedAndExecuted as pbftAskedAndExecuted, type Pbft } from "../../../../protocols/pbft/index.ts";
-import { simulate, type Scheduled, type TraceEvent } from "../../../../engine/sim/index.ts";
+import { milliseconds, seconds, type Time } from "../../../../protocols/core/index.ts";
+import type { HotStuff } from "../../../../protocols/hotstuff/index.ts";
+import type { Pbft } from "../../../../protocols/pbft/index.ts";
 import { framed } from "../../../../engine/wire/index.ts";
+import { crashAndRestart } from "../../comparison/faults.ts";
+import { runWithClients } from "../../comparison/run.ts";
+import { logSystem } from "../../comparison/systems.ts";
 import { sumOf } from "../../scenario.ts";
-import { crash, reliableNetwork } from "../../schedule.ts";
-import { opening, servedGroup, servedHotStuff, servedPbft, type ServedProtocol } from "./served-protocols.ts";
+import { reliableNetwork } from "../../schedule.ts";
 import { realSizes, signaturesIn, type Certificates } from "./signature-costs.ts";
 
 /**
@@ -34,44 +30,43 @@ export interface ReplicaTraffic {
   readonly signatures: number;
 }
 
-const requestAt: Time = opening + milliseconds(200);
+const [firstAt, requestAt]: readonly [Time, Time] = [seconds(2), seconds(2.2)];
 const crashesAt: Time = requestAt - milliseconds(1);
 
-/**
- * One command is executed without faults; then the current or next leader crashes, and a second command
- * arrives.
- */
-function viewChangeCost<V extends ProtocolTypes>(
-  served: ViewChangeProtocol<V>,
+const timing = { heartbeat: seconds(2), patience: milliseconds(200), spread: 0, retry: milliseconds(200) };
+
+/** One command is executed without faults. Then the leader crashes, and a second client sends a command. */
+function viewChangeCost<Message>(
+  { name, isClientMessage, isViewChangeMessage }: ViewChangeProtocol<Message>,
   { replicas, seed }: ViewChangeSize,
   certificates: Certificates = "listed",
 ): ViewChangeCost {
-  function run(faults: readonly Scheduled<V>[], untilTime: Time, observer: (event: TraceEvent<V>) => void) {
-    const { setup, ask } = servedGroup(served, replicas, { patience: milliseconds(200), batch: 1 });
-    const network = reliableNetwork(
-      { kind: "uniform", min: milliseconds(1), max: milliseconds(1.2) },
-      "fifo",
-    );
-    const schedule = [...faults, ask(opening, firstClient), ask(requestAt, secondClient)];
-    simulate<V>({ ...setup, seed, network, schedule, decisions: "off", untilTime, observer });
-  }
-  // Find out which node to crash by doing a fault-free run first.
-  let leader = served.leaderAfter(null, replicas);
-  run([], crashesAt, (event) => {
-    if (event.kind === "send" && event.at < crashesAt)
-      leader = served.leaderAfter(event.message, replicas) ?? leader;
-  });
-  const sent: V["message"][] = [];
+  const system = logSystem(name, { replicas, timing, batch: 1 });
+  const sent: Message[] = [];
   let executedAt: Time | null = null;
-  run([crash(leader!, crashesAt)], requestAt + milliseconds(3_000), (event) => {
-    if (executedAt !== null || event.at < crashesAt) return;
-    const executed = event.kind === "decide" ? served.executed(event.decision) : null;
-    if (executed?.some(({ client }) => client === secondClient)) executedAt = event.at;
-    if (event.kind === "send" && !served.isClientMessage(event.message)) sent.push(event.message);
+  runWithClients(system, {
+    seed,
+    network: reliableNetwork({ kind: "uniform", min: milliseconds(1), max: milliseconds(1.2) }, "fifo"),
+    nodes: replicas + 1,
+    story: (clients) => [
+      ...[firstAt, requestAt].map((at, client) => ({ at, actions: () => clients.ask(at, client, replicas) })),
+      ...crashAndRestart({ at: crashesAt, restartAt: null, victims: () => [clients.leader] }),
+    ],
+    trace: "off",
+    decisions: "off",
+    untilTime: requestAt + seconds(3),
+    observer(event) {
+      if (executedAt !== null || event.at < crashesAt) return;
+      const applied = event.kind === "decide" ? system.logEventIn(event.decision) : null;
+      if (applied?.kind === "applied" && applied.executed.some(({ client }) => client === 1))
+        executedAt = event.at;
+      if (event.kind === "send" && !isClientMessage(event.message as Message))
+        sent.push(event.message as Message);
+    },
   });
   if (executedAt === null)
-    throw new Error(`${served.name}: the view change among ${replicas} replicas did not complete.`);
-  const change = measureTraffic(sent.filter(served.isViewChangeMessage), certificates);
+    throw new Error(`${name}: the view change among ${replicas} replicas did not complete.`);
+  const change = measureTraffic(sent.filter(isViewChangeMessage), certificates);
   return { change, toCommit: measureTraffic(sent, certificates), time: executedAt - crashesAt };
 }
 
@@ -87,48 +82,34 @@ function measureTraffic(messages: readonly unknown[], certificates: Certificates
   };
 }
 
-/** The clients of the two commands. */
-const [firstClient, secondClient] = [0, 1];
-
 /** How to recognise the messages of a view change. */
-interface ViewChangeProtocol<V extends ProtocolTypes> extends ServedProtocol<V> {
-  /**
-   * Infers from a message which leader to crash, or returns null if the message does not tell. Called with a null message, it
-   * returns the initial leader, if that is known.
-   */
-  readonly leaderAfter: (message: V["message"] | null, replicas: number) => NodeId | null;
+interface ViewChangeProtocol<Message> {
+  readonly name: "PBFT" | "HotStuff";
   /** Whether a message goes to or from a client, or is forwarded for one. */
-  readonly isClientMessage: (message: V["message"]) => boolean;
-  /** Whether a message is part of the view change. */
-  readonly isViewChangeMessage: (message: V["message"]) => boolean;
-  readonly executed: (decision: V["decision"]) => readonly { readonly client: number }[] | null;
+  readonly isClientMessage: (message: Message) => boolean;
+  readonly isViewChangeMessage: (message: Message) => boolean;
 }
 
 /**
  * Every replica broadcasts what it has prepared, and the new primary then broadcasts the view-change messages
  * that it collected.
  */
-const pbftViewChange: ViewChangeProtocol<Pbft<number, number, number>> = {
-  ...servedPbft,
-  leaderAfter: (message) => (message === null ? 0 : null),
+const pbftViewChange: ViewChangeProtocol<Pbft["message"]> = {
+  name: "PBFT",
   isClientMessage: ({ kind }) => kind === "request" || kind === "reply",
   isViewChangeMessage: ({ kind }) => kind === "view-change" || kind === "new-view",
-  executed: pbftAskedAndExecuted<number, number, number>().executed,
 };
 
 /**
  * Every replica sends the next leader its highest certificate; the leader sends the highest of them to all.
  */
-const hotStuffViewChange: ViewChangeProtocol<HotStuff<number, number, number>> = {
-  ...servedHotStuff,
-  leaderAfter: (message, replicas) =>
-    message?.kind === "generic" ? (message.block.view + 1) % replicas : null,
+const hotStuffViewChange: ViewChangeProtocol<HotStuff["message"]> = {
+  name: "HotStuff",
   isClientMessage: ({ kind }) => kind === "forward" || kind === "reply",
   isViewChangeMessage(message) {
     if (message.kind === "generic") return message.entry !== null;
     return message.kind !== "vote";
   },
-  executed: askedAndExecuted<number, number>().executed,
 };
 
 export interface ViewChangeSize {

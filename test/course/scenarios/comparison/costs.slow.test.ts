@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { comparedProtocols, findComparedProtocol } from "../../../../src/course/scenarios/index.ts";
+import { commandCost, logNames, outage, replicasFor } from "../../../../src/course/scenarios/index.ts";
 
 /** What papers have a command cost, with n nodes. Commands come one at a time, so that nothing is batched. */
 interface ByHand {
@@ -26,9 +26,9 @@ const byHand: Readonly<Record<string, ByHand>> = {
   "Viewstamped Replication": { messages: (n) => 3 * (n - 1), ...through },
   // Propose, ack, commit.
   Zab: { messages: (n) => 3 * (n - 1), ...through },
-  // Pre-prepare; prepare of every backup to all others, commit of everybody to all others; replies.
+  // Pre-prepare; prepare of every backup to all others, commit of everybody to all others; replies; a hundredth of a checkpoint.
   PBFT: {
-    messages: (n) => n - 1 + (n - 1) ** 2 + n * (n - 1) + (n - 1),
+    messages: (n) => n - 1 + (n - 1) ** 2 + n * (n - 1) + (n - 1) + (n * (n - 1)) / 100,
     more: 1,
     atLeader: exactly(4),
     atFollower: exactly(5),
@@ -43,28 +43,25 @@ const byHand: Readonly<Record<string, ByHand>> = {
   },
 };
 
-describe.each(comparedProtocols)("$name in the comparison", ({ name, tolerates, calm, nodesFor }) => {
+describe.each(logNames)("%s", (name) => {
   it.each([1, 2])("has the message and delay counts of its paper when nothing fails, f = %i", (f) => {
     const { messages, more, atLeader, atFollower } = byHand[name]!;
-    const costs = calm({ f, seed: f });
-    const atLeast = messages(nodesFor(f));
-    expect(costs.atLeader!.messages).toBe(atLeast);
-    expect(costs.atFollower!.messages).toBe(atLeast + more);
-    for (const [cost, [least, most]] of [
-      [costs.atLeader!, atLeader],
-      [costs.atFollower!, atFollower],
+    const atLeast = messages(replicasFor(name, f));
+    for (const [clientAt, count, [least, most]] of [
+      ["leader", atLeast, atLeader],
+      ["follower", atLeast + more, atFollower],
     ] as const) {
+      const cost = commandCost(name, { f, clientAt });
+      expect(cost.messages).toBeCloseTo(count, 9);
       expect(cost.delays).toBeGreaterThanOrEqual(least);
       expect(cost.delays).toBeLessThanOrEqual(most);
+      expect(cost.bytes).toBeGreaterThan(44 * count);
     }
-    expect(costs.atLeader!.bytes).toBeGreaterThan(44 * atLeast);
   });
 
-  it("needs 2f + 1 nodes for crash faults or 3f + 1 for Byzantine faults", () => {
-    expect([1, 2, 3].map(nodesFor)).toEqual(tolerates === "crashes" ? [3, 5, 7] : [4, 7, 10]);
+  it("answers every command exactly once across an outage of its leader, after at least one timeout", () => {
+    const { gap, ...report } = outage(name, 1, 1);
+    expect(report).toMatchObject({ unanswered: 0, lost: 0, doubled: 0, problem: null });
+    expect(gap).toBeGreaterThan(150_000);
   });
-});
-
-it("findComparedProtocol lists the valid names when given an unknown one", () => {
-  expect(() => findComparedProtocol("Two-phase commit")).toThrow(/Choose one of: Multi-Paxos, /);
 });

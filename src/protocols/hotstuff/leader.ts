@@ -1,39 +1,49 @@
-import { andThen, itemAt, itemsFrom, nodes, unchanged, withItem, type NodeId } from "../core/index.ts";
+import { and, andThen, itemAt, itemsFrom, unchanged, withItem, type NodeId } from "../core/index.ts";
 import { branchTo, type Block, type QC, type View, type ViewCertificate } from "./blocks.ts";
-import { isGenuineNewView, isGenuineVote, signNewView } from "./certificates.ts";
+import { isGenuineNewView, isGenuineVote } from "./certificates.ts";
 import type { NewView, Vote } from "./messages.ts";
-import { collectorOf, hasPendingWork, leaderOf, viewOf } from "./pacemaker.ts";
+import { collectorOf, hasPendingWork, leaderOf, relay, sendToOthers, viewOf } from "./pacemaker.ts";
 import { pooled } from "./pool.ts";
 import { update } from "./update.ts";
-import { send, type NodeSettings, type NodeState, type StepResult } from "./vocabulary.ts";
+import { send, type Action, type NodeSettings, type NodeState, type StepResult } from "./vocabulary.ts";
 
-/** Counts a vote. A quorum of votes for one block forms a QC, which is passed on to the next leader. */
+/**
+ * Handles a vote at its collector.
+ *
+ * A replica repeats its vote if it has not seen the QC. The collector may be the only node that has, for example when the
+ * next leader is down. If that QC has left the collector idle, the others may be too few to change the view without it, so
+ * it answers with the QC.
+ */
 export function onReceiveVote(
   state: NodeState,
   from: NodeId,
   vote: Vote,
   settings: NodeSettings,
 ): StepResult {
-  const { self, group } = settings;
-  const { view, block, signature } = vote;
-  const { signer } = signature;
-  const isMine = collectorOf(view, settings) === self && signer === from;
-  const isNew = view > state.genericQC.view && view > (itemAt(state.votes, signer)?.view ?? 0);
-  if (!isMine || !isNew || !isGenuineVote(vote, settings)) return unchanged(state);
-  const votes = withItem(state.votes, signer, vote);
-  const same = itemsFrom(votes).filter(({ item }) => item.view === view && item.block === block);
-  const gathered = { ...state, votes };
-  if (same.length < group.quorum) return unchanged(gathered);
-  const qc: QC = { view, block, signatures: same.map(({ item }) => item.signature) };
-  return andThen(update(gathered, qc, settings), (state) => relay(state, qc, settings));
+  if (collectorOf(vote.view, settings) !== settings.self) return unchanged(state);
+  if (vote.view > state.genericQC.view) return countVote(state, from, vote, settings);
+  const latest = itemAt(state.votes, from)?.view ?? 0;
+  if (vote.view === latest) return { state, effects: [catchUp(from, state)] };
+  // A late vote is kept only to recognise its repetition. It can never count towards a QC, so it need not be verified.
+  return unchanged(vote.view > latest ? { ...state, votes: withItem(state.votes, from, vote) } : state);
 }
 
-function relay(state: NodeState, qc: QC, settings: NodeSettings): StepResult {
-  const { self } = settings;
-  const next = leaderOf(qc.view + 1, settings);
-  if (next === self) return unchanged(state);
-  return { state, effects: [send(next, signNewView(self, qc.view + 1, qc, settings))] };
+/** A quorum of votes for one block forms a QC, which is passed on to the next leader. */
+function countVote(state: NodeState, from: NodeId, vote: Vote, settings: NodeSettings): StepResult {
+  const { view, block, signature } = vote;
+  const isNew = view > state.genericQC.view && view > (itemAt(state.votes, from)?.view ?? 0);
+  if (signature.signer !== from || !isNew || !isGenuineVote(vote, settings)) return unchanged(state);
+  const votes = withItem(state.votes, from, vote);
+  const same = itemsFrom(votes).filter(({ item }) => item.view === view && item.block === block);
+  const gathered = { ...state, votes };
+  if (same.length < settings.group.quorum) return unchanged(gathered);
+  const qc: QC = { view, block, signatures: same.map(({ item }) => item.signature) };
+  const result = update(gathered, qc, settings);
+  return and(result, relay(result.state, settings));
 }
+
+const catchUp = (to: NodeId, { genericQC, entry }: NodeState): Action =>
+  send(to, { kind: "catch-up", justify: genericQC, entry });
 
 /** Handles a new-view message, whose sender is ready for a view that this node leads, or has fallen behind. */
 export function onNewView(
@@ -42,17 +52,20 @@ export function onNewView(
   message: NewView,
   settings: NodeSettings,
 ): StepResult {
-  const { view, justify, signature } = message;
+  const { view, justify, vote, signature } = message;
   const isAuthentic = signature.signer === from && isGenuineNewView(message, settings);
   if (!isAuthentic || !settings.rules.isCertified(justify, settings)) return unchanged(state);
-  return andThen(update(state, justify, settings), (state) => {
+  const learned = andThen(update(state, justify, settings), (state) =>
+    vote === undefined ? unchanged(state) : countVote(state, from, vote, settings),
+  );
+  return andThen(learned, (state) => {
     const isMine = leaderOf(view, settings) === settings.self && view >= viewOf(state);
     const newViews = isMine ? withItem(state.newViews, from, message) : state.newViews;
     const { genericQC, entry } = state;
     const isBehind = justify.view < genericQC.view || (entry !== null && view <= entry.view);
     return {
       state: { ...state, newViews },
-      effects: isBehind ? [send(from, { kind: "catch-up", justify: genericQC, entry })] : [],
+      effects: isBehind ? [catchUp(from, state)] : [],
     };
   });
 }
@@ -63,19 +76,20 @@ export function onNewView(
  * A view begins with a QC from the previous view, or with new-view messages from a quorum.
  */
 export function onPropose(state: NodeState, settings: NodeSettings): StepResult {
-  const { self, group } = settings;
   const { genericQC: justify } = state;
   const opening = openingOf(state, settings);
   if (opening === null) return unchanged(state);
   const branch = branchTo(state.tree, justify);
-  if (branch === null || (opening.entry === null && !hasWork(state))) return unchanged(state);
   const { view, entry } = opening;
+  // A block after a failed view would need three more to settle the chain, so it is not worth proposing only to publish a QC.
+  const isNeeded = entry === null ? hasWork(state) : hasPendingWork(state);
+  if (branch === null || !isNeeded) return unchanged(state);
   const block: Block = { view, commands: freshCommands(state, branch, settings), justify };
   const message = { kind: "generic" as const, block, entry };
   return {
     state: { ...state, proposed: view },
     // The leader sends to itself first, so that its own vote is persisted before the others receive the proposal.
-    effects: [self, ...nodes(group.nodes).filter((node) => node !== self)].map((node) => send(node, message)),
+    effects: [send(settings.self, message), ...sendToOthers(message, settings)],
   };
 }
 

@@ -36,10 +36,15 @@ export interface NewView {
   readonly view: View;
   /** The paper's prepareQC, which the chained protocol calls genericQC. */
   readonly justify: QC;
+  /**
+   * The sender's vote in the view that has timed out, if votes go to the next leader. A quorum of these lets a later leader
+   * form the QC, so that a faulty leader does not make its predecessor's view fail too.
+   */
+  readonly vote?: Vote;
   readonly signature: Signature;
 }
 
-/** Answers the new-view message of a lagging node with the certificates that prove a later view. */
+/** Answers the new-view message or the repeated vote of a lagging node with the certificates that prove a later view. */
 export interface CatchUp {
   readonly kind: "catch-up";
   readonly justify: QC;

@@ -137,12 +137,18 @@ function underLiar<Memory>(
   };
 }
 
-/** Resets the fields that only the view timer and a leader read, so that more states are equal. */
+/** Resets the fields that only the timers and a leader read, so that more states are equal. */
 function normalise(state: V["state"], before: V["state"]): V["state"] {
   if (state === before) return before;
   const { entry, genericQC } = state;
   const isPast = entry !== null && entry.view <= genericQC.view + 1;
-  return { ...state, entry: isPast ? null : entry, published: 0, pacemaker: { timeouts: 0, backoff: 0 } };
+  return {
+    ...state,
+    entry: isPast ? null : entry,
+    published: 0,
+    votedFor: null,
+    pacemaker: { timeouts: 0, backoff: 0 },
+  };
 }
 
 const committed = (operation: string, correct: readonly NodeId[]): Sometimes<V> => ({

@@ -37,6 +37,7 @@ import {
   updateViewTimer,
   leaderOf,
   onNextSyncView,
+  onResend,
   publishSkippedQC,
   viewOf,
 } from "./pacemaker.ts";
@@ -80,6 +81,7 @@ export function hotStuff(configuration: Configuration): Protocol<HotStuff> {
     published: 0,
     proposed: 0,
     pending: null,
+    votedFor: null,
     votes: emptyArray,
     newViews: emptyArray,
     pacemaker: { timeouts: 0, backoff: 0 },
@@ -115,6 +117,8 @@ function mustPersist(before: PersistentState, after: PersistentState): boolean {
   );
 }
 
+const onTimer = { view: onNextSyncView, resend: onResend, retry: onRetry };
+
 function react(state: NodeState, input: Input<HotStuff>, settings: NodeSettings): StepResult {
   switch (input.kind) {
     case "start":
@@ -122,7 +126,7 @@ function react(state: NodeState, input: Input<HotStuff>, settings: NodeSettings)
     case "request":
       return onExecute(state, input.request, settings);
     case "timer":
-      return input.timer === "view" ? onNextSyncView(state, settings) : onRetry(state, settings);
+      return onTimer[input.timer](state, settings);
     case "message":
       return onMessage(state, input.from, input.message, settings);
   }
@@ -236,7 +240,7 @@ function voteIfReady(state: NodeState, settings: NodeSettings): StepResult {
   if (!mayVote(state, block) || !safeNode(block, state.lockedQC, tree)) {
     return hasBlockOf(tree, view) ? unchanged(considered) : attach(considered, block, settings);
   }
-  const result = attach({ ...considered, vheight: view }, block, settings);
+  const result = attach({ ...considered, vheight: view, votedFor: pending }, block, settings);
   const vote = signVote(settings.self, view, digestOf(block), settings);
   return and(result, [send(collectorOf(view, settings), vote)]);
 }

@@ -83,7 +83,7 @@ export function hotStuffMonitoring<C, R>(group: Group, tenure = 1) {
     leads: (message: ProtocolMessage) => (message.kind === "generic" ? ballotOf(message.block.view) : null),
     // No timer is specific to followers, because leaders run the view timer too.
     isFollowersTimer: () => false,
-    isRepeat: ({ kind }: ProtocolMessage, timer: "view" | "retry") => timer === "retry" || kind === "forward",
+    isRepeat: ({ kind }: ProtocolMessage, timer: HotStuff["timer"]) => timer !== "view" || kind === "forward",
     vote: (message: ProtocolMessage) => {
       switch (message.kind) {
         case "new-view":

@@ -1,4 +1,5 @@
-import { nodes, unchanged, type NodeId } from "../core/index.ts";
+import { digestOf } from "../byzantine/signatures.ts";
+import { and, nodes, unchanged, type Duration, type NodeId } from "../core/index.ts";
 import {
   branchTo,
   genesisQC,
@@ -8,16 +9,10 @@ import {
   type View,
   type ViewCertificate,
 } from "./blocks.ts";
-import { signNewView } from "./certificates.ts";
+import { signNewView, signVote } from "./certificates.ts";
+import type { Message, Vote } from "./messages.ts";
 import { isEmpty, pooled } from "./pool.ts";
-import {
-  send,
-  viewTimer,
-  type Action,
-  type NodeSettings,
-  type NodeState,
-  type StepResult,
-} from "./vocabulary.ts";
+import { send, type Action, type NodeSettings, type NodeState, type StepResult } from "./vocabulary.ts";
 
 /**
  * The node's current view. The pacemaker (section 6) keeps correct nodes in the same view, under a correct leader, for
@@ -54,11 +49,23 @@ export function publishSkippedQC(
   block: Block,
   settings: NodeSettings,
 ): readonly Action[] {
-  const { self, group } = settings;
   const isSkipped = block.justify.view < genericQC.view && genericQC.view < block.view;
-  if (!isSkipped || collectorOf(genericQC.view, settings) !== self) return [];
-  const others = nodes(group.nodes).filter((node) => node !== self);
-  return others.map((node) => send(node, { kind: "catch-up", justify: genericQC, entry: null }));
+  if (!isSkipped || collectorOf(genericQC.view, settings) !== settings.self) return [];
+  return sendToOthers({ kind: "catch-up", justify: genericQC, entry: null }, settings);
+}
+
+export function sendToOthers(message: Message, { self, group }: NodeSettings): readonly Action[] {
+  return nodes(group.nodes).flatMap((node) => (node === self ? [] : [send(node, message)]));
+}
+
+/** Passes the QC that began the node's view on to that view's leader, if this node has collected it. */
+export function relay(state: NodeState, settings: NodeSettings): readonly Action[] {
+  const { self } = settings;
+  const view = viewOf(state);
+  const { genericQC } = state;
+  const leader = leaderOf(view, settings);
+  const isMine = genericQC.view === view - 1 && collectorOf(genericQC.view, settings) === self;
+  return isMine && leader !== self ? [send(leader, signNewView(self, view, genericQC, settings))] : [];
 }
 
 /**
@@ -67,25 +74,45 @@ export function publishSkippedQC(
  */
 export function onNextSyncView(state: NodeState, settings: NodeSettings): StepResult {
   if (!hasPendingWork(state)) return unchanged(state);
-  const { timing, self } = settings;
   const { timeouts, backoff } = state.pacemaker;
-  const late: NodeState = {
-    ...state,
-    pacemaker: { timeouts: timeouts + 1, backoff: Math.min(backoff + 1, timing.doublings) },
-  };
-  const view = nextView(state, settings);
-  const leader = leaderOf(view, settings);
-  const commands = pooled(state.pool);
-  const isLacking = branchTo(state.tree, state.genericQC) === null;
+  const late: NodeState = { ...state, pacemaker: { timeouts: timeouts + 1, backoff: backoff + 1 } };
+  return and(onResend(late, settings), [viewTimer(late, settings)]);
+}
+
+/**
+ * Sends the node's messages of the current view again. The paper assumes reliable links (section 3). Without
+ * retransmission, one lost message can fail a view, and a commit needs three successful views in a row.
+ *
+ * A node resends only between a timeout and its next commit, so a run without timeouts has no extra messages.
+ */
+export function onResend(state: NodeState, settings: NodeSettings): StepResult {
+  if (!hasPendingWork(state) || state.pacemaker.backoff === 0) return unchanged(state);
+  const { self } = settings;
+  const view = viewOf(state);
+  const proposal = state.votedFor?.block.view === view ? state.votedFor : null;
+  const vote = proposal && signVote(self, view, digestOf(proposal.block), settings);
   return {
-    state: late,
+    state,
     effects: [
-      send(leader, signNewView(self, view, state.genericQC, settings)),
-      ...(commands.length > 0 ? [send(leader, { kind: "forward", commands })] : []),
-      ...(isLacking ? [send(leader, { kind: "missing", from: state.replica.next })] : []),
-      viewTimer(late, settings),
+      ...(proposal !== null && leaderOf(view, settings) === self ? sendToOthers(proposal, settings) : []),
+      ...(vote === null ? relay(state, settings) : [send(collectorOf(view, settings), vote)]),
+      ...(state.pacemaker.timeouts > 0 ? askForNextView(state, vote, settings) : []),
+      resendTimer(settings),
     ],
   };
+}
+
+function askForNextView(state: NodeState, vote: Vote | null, settings: NodeSettings): readonly Action[] {
+  const view = nextView(state, settings);
+  const leader = leaderOf(view, settings);
+  const newView = signNewView(settings.self, view, state.genericQC, settings);
+  const commands = pooled(state.pool);
+  const isLacking = branchTo(state.tree, state.genericQC) === null;
+  return [
+    send(leader, vote !== null && settings.votesTo === "next leader" ? { ...newView, vote } : newView),
+    ...(commands.length > 0 ? [send(leader, { kind: "forward", commands })] : []),
+    ...(isLacking ? [send(leader, { kind: "missing", from: state.replica.next })] : []),
+  ];
 }
 
 /**
@@ -94,7 +121,7 @@ export function onNextSyncView(state: NodeState, settings: NodeSettings): StepRe
  * same correct leader every time.
  */
 function nextView(state: NodeState, { group, tenure }: NodeSettings): View {
-  return viewOf(state) + 1 + (state.pacemaker.timeouts % (group.nodes * tenure));
+  return viewOf(state) + 1 + ((state.pacemaker.timeouts - 1) % (group.nodes * tenure));
 }
 
 /** Whether the node has commands or blocks that are waiting to commit. If not, its view timer is stopped. */
@@ -124,11 +151,30 @@ export function updateViewTimer(before: NodeState, result: StepResult, settings:
   if (state === before) return result;
   const isNewView = viewOf(state) > viewOf(before);
   const [hadWork, hasWork] = [hasPendingWork(before), hasPendingWork(state)];
-  if (!isNewView && hadWork === hasWork) return result;
-  const hasSucceeded = state.genericQC.view > before.genericQC.view;
-  const backoff = Math.max(0, state.pacemaker.backoff - (hasSucceeded ? 1 : 0));
-  const paced = isNewView ? { ...state, pacemaker: { timeouts: 0, backoff } } : state;
-  if (hasWork) return { state: paced, effects: [...effects, viewTimer(paced, settings)] };
+  const hasCommitted = state.replica.next > before.replica.next;
+  if (!isNewView && !hasCommitted && hadWork === hasWork) return result;
+  const backoff = hasCommitted ? 0 : state.pacemaker.backoff;
+  const paced = { ...state, pacemaker: { timeouts: 0, backoff } };
+  if (hasWork) {
+    const resend = backoff > 0 ? [resendTimer(settings)] : [];
+    return { state: paced, effects: [...effects, viewTimer(paced, settings), ...resend] };
+  }
   const cancel: Action = { kind: "cancel-timer", timer: "view" };
   return { state: paced, effects: hadWork ? [...effects, cancel] : effects };
+}
+
+/**
+ * The timeout doubles after every f + 1 timeouts without a commit. Fewer are no sign that it is too short, because f
+ * leaders may be faulty.
+ */
+function viewTimer({ pacemaker }: NodeState, { timing, group }: NodeSettings): Action {
+  const doublings = Math.min(Math.floor(pacemaker.backoff / (group.faults + 1)), timing.doublings);
+  return setTimer("view", timing.timeout * 2 ** doublings);
+}
+
+/** The interval does not grow with the timeout, so a longer view also has more attempts to get its messages through. */
+const resendTimer = ({ timing }: NodeSettings): Action => setTimer("resend", Math.ceil(timing.timeout / 4));
+
+function setTimer(timer: "view" | "resend", span: Duration): Action {
+  return { kind: "set-timer", timer, after: { min: span, max: span } };
 }

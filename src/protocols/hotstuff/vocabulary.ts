@@ -13,7 +13,7 @@ export interface HotStuff<S = unknown, C = unknown, R = unknown> {
   readonly message: Message<C, R>;
   readonly request: Request<C>;
   readonly persisted: PersistentState<C>;
-  readonly timer: "view" | "retry";
+  readonly timer: "view" | "resend" | "retry";
   readonly decision: Decision<C, R>;
 }
 
@@ -32,6 +32,8 @@ export interface NodeState<S = unknown, C = unknown, R = unknown> extends Persis
   readonly proposed: View;
   /** The proposal for the current view, while one of its ancestors is missing. */
   readonly pending: Generic<C> | null;
+  /** The proposal for which it last voted, so that it can resend its vote or, as leader, the proposal itself. */
+  readonly votedFor: Generic<C> | null;
   /** The latest vote from each node, which this node collects as leader. */
   readonly votes: SparseArray<Vote>;
   /** The latest new-view message from each node, for a view that this node leads. */
@@ -64,7 +66,7 @@ export interface PersistentState<C = unknown> {
 export interface Pacemaker {
   /** The number of timeouts since the node entered its view. */
   readonly timeouts: number;
-  /** The exponent of the timeout, which rises by one after each timeout and falls by one after a successful view. */
+  /** The number of timeouts since the node last committed a block. */
   readonly backoff: number;
 }
 
@@ -127,7 +129,8 @@ export interface Configuration<S = unknown, C = unknown, R = unknown> {
   /**
    * The node that collects the votes. By default it is the view's leader, which passes the QC on to the next leader
    * (Algorithm 3). Sending votes straight to the next leader saves one of three message delays, but a commit then needs
-   * four consecutive correct leaders, which a group of four with one faulty node never has.
+   * four consecutive correct leaders, or else a view change. In a group of four with one faulty node, every commit
+   * therefore waits for a timeout.
    */
   readonly votesTo?: "leader" | "next leader";
   /** By default simulated signatures. */
@@ -138,9 +141,12 @@ export interface Configuration<S = unknown, C = unknown, R = unknown> {
 
 /** The timeouts, which affect liveness but never safety. */
 export interface Timing {
-  /** The initial view timeout. By default 150 ms. */
+  /**
+   * The initial view timeout. From a timeout until its next commit, a replica also resends its messages at intervals of a
+   * quarter of this. By default 150 ms.
+   */
   readonly timeout: Duration;
-  /** The maximum number of times that the timeout doubles. By default 4. */
+  /** The maximum number of times that the timeout doubles, which it does after every f + 1 timeouts without a commit. By default 4. */
   readonly doublings: number;
   /** The interval at which a node resends its clients' requests. By default 300 ms. */
   readonly retry: Duration;
@@ -160,9 +166,4 @@ export type Action<S = unknown, C = unknown, R = unknown> = ActionOf<HotStuff<S,
 
 export function send(to: NodeId, message: Message): Action {
   return { kind: "send", to, message };
-}
-
-export function viewTimer({ pacemaker }: NodeState, { timing }: NodeSettings): Action {
-  const span = timing.timeout * 2 ** pacemaker.backoff;
-  return { kind: "set-timer", timer: "view", after: { min: span, max: span } };
 }

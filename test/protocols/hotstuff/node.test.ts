@@ -121,7 +121,10 @@ describe("a leader", () => {
   });
 
   it("onNewView opens a view after 2f + 1 genuine messages for it", () => {
-    const node = started(protocol, 1).receive(0, newView(0, 10)).receive(2, newView(2, 10));
+    const node = started(protocol, 1)
+      .receive(2, forward)
+      .receive(0, newView(0, 10))
+      .receive(2, newView(2, 10));
     expect(node.receive(3, newView(3, 10)).sentTo(0)).toMatchObject([{ entry: entryTo(10) }]);
     for (const bad of [forged(newView(3, 10)), newView(2, 10), newView(3, 11), newView(3, 10, qc(a, [3]))])
       expect(node.receive(3, bad).effects).toEqual([]);

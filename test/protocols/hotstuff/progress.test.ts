@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { milliseconds } from "../../../src/protocols/core/index.ts";
 import { hasBlockOf, isAttached } from "../../../src/protocols/hotstuff/blocks.ts";
 import { sealRequest, signedReply } from "../../../src/protocols/hotstuff/certificates.ts";
 import { expectIgnored, started } from "../driver.ts";
@@ -10,6 +11,7 @@ import {
   c,
   chain,
   entryTo,
+  forged,
   newView,
   proposal,
   protocol,
@@ -93,8 +95,55 @@ describe("a leader", () => {
     for (const other of [blockOf(10, "z", qc(b)), b]) expect(catchUps(0, proposal(other))).toEqual([]);
   });
 
+  it("onReceiveVote answers a repeated vote with the QC, but not a vote that is merely late", () => {
+    const node = started(protocol, 0).receive(1, fetched(a, b)).receive(1, vote(1, b));
+    expect(node.effects).toEqual([]);
+    expect(node.receive(1, vote(1, b)).sentTo(1)).toEqual([certified(b)]);
+    expectIgnored(node, 1, vote(1, a));
+  });
+
+  it("onNewView counts the vote that a new-view message carries, if it is the sender's own", () => {
+    const node = [0, 2].reduce(
+      (next, from) => next.receive(from, { ...newView(from, 10), vote: vote(from, a) }),
+      started(protocol, 1),
+    );
+    const highestAfter = (carried: ReturnType<typeof vote>) =>
+      node.receive(3, { ...newView(3, 10), vote: carried }).state.genericQC;
+    expect(highestAfter(vote(3, a))).toEqual(qc(a, [0, 2, 3]));
+    for (const bad of [forged(vote(3, a)), vote(2, a)]) expect(highestAfter(bad).view).toBe(0);
+  });
+
   it("onReceiveVote ignores a vote that another replica should collect", () => {
     expectIgnored(replica(a), 1, vote(1, a));
+  });
+});
+
+describe("the pacemaker", () => {
+  const waiting = replica(a).receive(2, forward);
+  const timeoutOf = ({ effects }: typeof waiting) =>
+    effects.flatMap((effect) =>
+      effect.kind === "set-timer" && effect.timer === "view" ? effect.after.min : [],
+    );
+
+  it("onResend repeats the vote and the new-view message, from a timeout until the next commit", () => {
+    expect(waiting.fire("resend").effects).toEqual([]);
+    const late = waiting.fire("view");
+    for (const node of [late, late.fire("resend")]) {
+      expect(node.sentTo(0)).toEqual([vote(3, a), newView(3, 2), forward]);
+      expect(node.timers).toContain("resend");
+    }
+    const nextView = late.receive(0, proposal(b));
+    expect(nextView.fire("resend").sentTo(0)).toEqual([vote(3, b)]);
+    expect(nextView.receive(0, proposal(c)).receive(0, proposal(d)).fire("resend").effects).toEqual([]);
+  });
+
+  it("viewTimer doubles the timeout after every f + 1 timeouts up to a limit, and resets it at a commit", () => {
+    let node = waiting;
+    const timeouts = Array.from({ length: 10 }, () => timeoutOf((node = node.fire("view")))).flat();
+    expect(timeouts.map((span) => span / milliseconds(150))).toEqual([1, 2, 2, 4, 4, 8, 8, 16, 16, 16]);
+    node = node.receive(0, proposal(b)).receive(0, proposal(c));
+    expect(timeoutOf(node)).toEqual([16 * milliseconds(150)]);
+    expect(timeoutOf(node.receive(0, proposal(d)))).toEqual([milliseconds(150)]);
   });
 });
 

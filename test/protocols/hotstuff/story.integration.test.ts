@@ -72,8 +72,8 @@ describe("a HotStuff command, from request to reply", () => {
 
 it("after a HotStuff leader crashes, the next one proposes with proof that its view has begun", () => {
   const { texts } = story([at(0, { kind: "crash", node: 1 }), asks(milliseconds(1), 3, 0)]);
-  const atColaba = texts.filter((text) => text.startsWith("Colaba") && text.includes("proof that"));
-  expect(atColaba.slice(0, 4)).toMatchInlineSnapshot(`
+  const atColaba = texts.filter((text) => text.startsWith("Colaba") && text.includes("with proof that"));
+  expect(atColaba).toMatchInlineSnapshot(`
     [
       "Colaba receives Andheri’s new-view message for view 2 (with no certificate); it writes to disk and proposes block 2 (“drains”) on top of genesis with proof that view 2 has begun → Andheri, Bandra, Dadar.",
     ]

@@ -81,14 +81,17 @@ describe("a view change", () => {
     }
   });
 
-  it("takes 4n − 5 messages in HotStuff if the next leader is down", () => {
+  it("takes 4n + f + 3 messages in HotStuff if the next leader is down", () => {
     for (const replicas of sizes) {
       for (const seed of [1, 2]) {
         const { change, toCommit } = viewChangeCosts.HotStuff({ replicas, seed });
-        // 2n - 3 new-view messages, n - 3 answered with what they lack, a proposal to n - 1, 2 relayed certificates.
-        expect(change.messages).toBe(4 * replicas - 5);
-        // Two more views, and three times the votes.
-        expect(toCommit.messages).toBe(9 * replicas - 13);
+        const f = (replicas - 1) / 3;
+        // n - 2 new-view messages to the crashed leader, n - 2 answers to repeated votes, n - 3 new-view messages to the next
+        // leader, f - 1 answers to the late ones, a proposal to n - 1, 2 relayed certificates, and 10 from the last collector,
+        // which is a view ahead and resends.
+        expect(change.messages).toBe(4 * replicas + f + 3);
+        // The repeated votes, two more proposals, and three rounds of votes.
+        expect(toCommit.messages - change.messages).toBe(6 * replicas - 10);
       }
     }
   });

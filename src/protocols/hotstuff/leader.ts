@@ -23,9 +23,9 @@ export function onReceiveVote(
   if (collectorOf(vote.view, settings) !== settings.self) return unchanged(state);
   if (vote.view > state.genericQC.view) return countVote(state, from, vote, settings);
   const latest = itemAt(state.votes, from)?.view ?? 0;
-  if (vote.view === latest) return { state, effects: [catchUp(from, state)] };
+  if (vote.view <= latest) return { state, effects: vote.view === latest ? [catchUp(from, state)] : [] };
   // A late vote is kept only to recognise its repetition. It can never count towards a QC, so it need not be verified.
-  return unchanged(vote.view > latest ? { ...state, votes: withItem(state.votes, from, vote) } : state);
+  return unchanged({ ...state, votes: withItem(state.votes, from, vote) });
 }
 
 /** A quorum of votes for one block forms a QC, which is passed on to the next leader. */

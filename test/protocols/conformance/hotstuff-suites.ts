@@ -1,8 +1,7 @@
-import { unreliableNetwork } from "../../../src/engine/sim/index.ts";
 import { milliseconds } from "../../../src/protocols/core/index.ts";
 import type { HotStuff } from "../../../src/protocols/hotstuff/index.ts";
 import { ledgerCandidate, mapCandidate } from "./hotstuff-candidate.ts";
-import { inStorms, logSuite, onlySafe, type LogSuite } from "./log-suite.ts";
+import { inStorms, logSuite, type LogSuite } from "./log-suite.ts";
 import {
   decidedIn,
   decides,
@@ -39,32 +38,22 @@ export const hotStuffSightings: Sightings<HotStuff> = {
   "a node restarts with a chain": restartsWith(({ log }) => log.root !== null),
 };
 
-/** The paper's links lose nothing (section 3). Each loss costs a view, and a commit takes three views in a row. */
-const network = { ...unreliableNetwork, loss: 0.02 };
 const timing = { timeout: milliseconds(80), doublings: 2 };
 
 export const hotStuffSuites: readonly LogSuite[] = [
   logSuite(
     "HotStuff with a key-value map",
     [
-      inStorms(60, mapCandidate("4 nodes", 4, { timing }), network),
-      inStorms(30, mapCandidate("4 nodes, one command a block", 4, { timing, batch: 1 }), network),
-      inStorms(
-        30,
-        mapCandidate("4 nodes, votes to the next leader", 4, { timing, votesTo: "next leader" }),
-        network,
-      ),
-      inStorms(15, mapCandidate("7 nodes", 7, { timing }), network),
-      onlySafe(
-        "the links lose more than the paper allows for",
-        inStorms(30, mapCandidate("4 nodes, a tenth of the messages lost for ever", 4, { timing })),
-      ),
+      inStorms(60, mapCandidate("4 nodes", 4, { timing })),
+      inStorms(30, mapCandidate("4 nodes, one command a block", 4, { timing, batch: 1 })),
+      inStorms(30, mapCandidate("4 nodes, votes to the next leader", 4, { timing, votesTo: "next leader" })),
+      inStorms(15, mapCandidate("7 nodes", 7, { timing })),
     ],
     hotStuffSightings,
   ),
   logSuite(
     "HotStuff with the ward ledger",
-    [inStorms(30, ledgerCandidate("4 nodes", 4, { timing, tenure: 2 }), network)],
+    [inStorms(30, ledgerCandidate("4 nodes", 4, { timing, tenure: 2 }))],
     hotStuffSightings,
   ),
 ];

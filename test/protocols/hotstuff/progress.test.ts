@@ -113,6 +113,23 @@ describe("a leader", () => {
     for (const bad of [forged(vote(3, a)), vote(2, a)]) expect(highestAfter(bad).view).toBe(0);
   });
 
+  it("countVote never completes a quorum of late votes, which have not been verified", () => {
+    const node = started(protocol, 0).receive(1, fetched(a, b));
+    const message = { ...newView(3, 3, qc(b)), vote: vote(3, b) };
+    expect(node.receive(3, message).state.votes).toEqual(node.state.votes);
+  });
+
+  it("onPropose begins no view after a timeout merely to publish a QC", () => {
+    const second = { ...b, commands: [] };
+    const third = { ...c, commands: [], justify: qc(second) };
+    const node = [0, 2, 3].reduce(
+      (next, from) => next.receive(from, newView(from, 10)),
+      started(protocol, 1).receive(0, fetched(a, second, third)),
+    );
+    expect(node.sentTo(3)).toEqual([certified(third)]);
+    expect(node.receive(2, forward).state.proposed).toBe(10);
+  });
+
   it("onReceiveVote ignores a vote that another replica should collect", () => {
     expectIgnored(replica(a), 1, vote(1, a));
   });

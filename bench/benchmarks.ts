@@ -2,6 +2,7 @@
 export const benchmarks: Readonly<Record<string, () => Promise<void>>> = {
   sim: async () => (await import("./sim.ts")).sim(),
   log: async () => (await import("./log.ts")).log(),
+  compare: async () => (await import("./compare.ts")).compare(),
   queue: async () => (await import("./queue.ts")).queue(),
   scenarios: async () => (await import("./scenarios.ts")).scenarios(),
   checker: async () => (await import("./checker.ts")).checker(),

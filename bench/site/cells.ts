@@ -79,7 +79,7 @@ export async function cells(): Promise<void> {
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);
 
 /** In seconds. */
-function timesIn(output: string | null): readonly number[] {
+export function timesIn(output: string | null): readonly number[] {
   const times = /times ([\d ]+)/.exec(output ?? "")?.[1];
   if (times === undefined) throw new Error(`A cell has shown no times, but: ${output}`);
   return times
@@ -88,7 +88,7 @@ function timesIn(output: string | null): readonly number[] {
     .map((ms) => Number(ms) / 1000);
 }
 
-function inKernel(folder: string, source: string): string {
+export function inKernel(folder: string, source: string): string {
   const file = join(folder, "work.ipynb");
   const cell = { cell_type: "code", id: "work", metadata: {}, execution_count: null, outputs: [], source };
   writeFileSync(file, JSON.stringify({ nbformat: 4, nbformat_minor: 5, metadata: {}, cells: [cell] }));

@@ -58,3 +58,4 @@ export { paxosRun } from "./paxos-protocol.ts";
 export { fastRoundSheet } from "./fast-paxos-checks.ts";
 export { listedLogSheet } from "./log-protocol.ts";
 export { listedPbftSheet } from "./pbft-protocol.ts";
+export { commandInWords } from "./log-runs.ts";

@@ -83,13 +83,19 @@ export function sweepTable<P extends Point, M extends Measures>(
   columns: Readonly<Record<string, (keyof P & string) | (keyof M & string)>>,
 ): TableFigure {
   return table(
-    summary.map(({ parameters, measures }) =>
+    summary.map(({ parameters, runs, measures }) =>
       Object.fromEntries(
         Object.entries(columns).map(([title, name]): [string, Cell] => {
           const value = parameters[name];
           if (value !== undefined) return [title, typeof value === "boolean" ? String(value) : value];
-          const mean = measures[name]?.mean?.value;
-          return [title, mean === undefined ? "–" : threeDigits(mean)];
+          const { mean, count } = measures[name] ?? {};
+          if (!mean) return [title, "–"];
+          return [
+            title,
+            count === runs
+              ? threeDigits(mean.value)
+              : `${threeDigits(mean.value)}, in ${count} of ${runs} runs`,
+          ];
         }),
       ),
     ),
@@ -157,7 +163,7 @@ function groupSamples(
     varying.map((name) => formatParameter(name, run.parameters[name]!, words)).join(", "),
   );
   return [...groups].map(([name, runs]) => {
-    const measured = runs.flatMap((run) => ("error" in run ? [] : [run.measures[measure] ?? null]));
+    const measured = runs.map((run) => ("error" in run ? null : (run.measures[measure] ?? null)));
     const values = measured.filter((value) => value !== null).sort((a, b) => a - b);
     return { name, values, absent: measured.length - values.length };
   });

@@ -11,6 +11,8 @@ export interface Series {
 
 export interface SeriesPoint {
   readonly x: Value;
+  /** Including those that failed or measured nothing. */
+  readonly runs: number;
   readonly measures: Readonly<Record<string, MeasureSummary>>;
 }
 
@@ -44,7 +46,7 @@ export function seriesOf(
   const groups = Map.groupBy(sweep.summary, ({ parameters }) => nameOf(parameters));
   return [...groups].map(([name, points]) => ({
     name,
-    points: points.map(({ parameters, measures }) => ({ x: parameters[x] as Value, measures })),
+    points: points.map(({ parameters, runs, measures }) => ({ x: parameters[x] as Value, runs, measures })),
   }));
 }
 
@@ -123,7 +125,13 @@ export function describeSeries(
       const suffix = entry.name === "" ? "" : `, ${entry.name}`;
       const listed = kind === "bars" ? known : known.filter((point) => isNotable(point, known));
       const at = listed.map(({ x, estimate }) => `${formatEstimate(estimate)} at ${x}`).join("; ");
-      return `${withUnit(measures[name]!)}${suffix}: ${at === "" ? "never measured" : at}.`;
+      const gaps = entry.points.flatMap((point) => {
+        const { count } = point.measures[name]!;
+        return count === point.runs ? [] : `${point.runs - count} of ${point.runs} runs at ${point.x}`;
+      });
+      const found =
+        at === "" ? "never measured" : `${at}${gaps.length === 0 ? "" : `. No result in ${gaps.join("; ")}`}`;
+      return `${withUnit(measures[name]!)}${suffix}: ${found}.`;
     }),
   );
   const what = kind === "lines" ? "Line chart" : "Bar chart";
@@ -262,11 +270,10 @@ function intervalOf(summary: MeasureSummary, which: EstimateName) {
   return { value, low: Math.max(floor, low ?? value), high: high ?? value };
 }
 
-function hover({ measures }: SeriesPoint, name: string, which: EstimateName): string {
+function hover({ runs, measures }: SeriesPoint, name: string, which: EstimateName): string {
   const summary = measures[name] as MeasureSummary;
   const estimate = summary[which];
-  const runs = summary.count + summary.absent;
   if (estimate === null) return `no value in any of ${runs} runs`;
-  const some = summary.absent === 0 ? "" : `, in ${summary.count} of ${runs} runs`;
+  const some = summary.count === runs ? "" : `, in ${summary.count} of ${runs} runs`;
   return `${formatEstimate(estimate)}${some}`;
 }

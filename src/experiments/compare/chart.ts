@@ -6,7 +6,6 @@ import {
   okabeIto,
   panels,
   seriesStyle,
-  withNote,
   wrapText,
   type PlotlyFigure,
 } from "../../figures/index.ts";
@@ -77,7 +76,23 @@ export function comparisonChart(
   );
   const values = (row: Row): string[] =>
     plot.flatMap((name) => (labelOf(row, name) === "" ? [] : `${titles[name]} ${labelOf(row, name)}`));
-  const room = 14 * wrapText(note, 11, 330).length;
+  const noteLines = wrapText(note, 12, 380);
+  const { l: left, b: bottom } = layout.margin as { readonly l: number; readonly b: number };
+  const room = 16 * noteLines.length;
+  const footnote = {
+    text: noteLines.join("<br>"),
+    font: { size: 12 },
+    xref: "paper",
+    x: 0,
+    xanchor: "left",
+    xshift: 4 - left,
+    yref: "paper",
+    y: 0,
+    yanchor: "top",
+    yshift: isLines ? -56 : -8,
+    align: "left",
+    showarrow: false,
+  } as const;
   return chart({
     title,
     alt: [
@@ -88,12 +103,13 @@ export function comparisonChart(
       note,
     ].join("\n"),
     data,
-    xTitle: withNote(xTitle, note),
+    xTitle,
     yTitle: "",
     layout: {
       ...layout,
+      annotations: [...layout.annotations!, footnote],
       height: layout.height! + room,
-      margin: { ...layout.margin, b: layout.margin!.b! + room },
+      margin: { ...layout.margin, b: bottom + room },
     },
   });
 }
@@ -120,7 +136,11 @@ function lines({ x, points, plot }: Request, results: readonly Result[]): Drawin
       const sorted = own.toSorted((a, b) => (a.row[x] as number) - (b.row[x] as number));
       const series = {
         name: protocol,
-        points: sorted.map((result) => ({ x: result.row[x], measures: { [name]: summaryOf(result, name) } })),
+        points: sorted.map((result) => ({
+          x: result.row[x],
+          runs: result.row.runs,
+          measures: { [name]: summaryOf(result, name) },
+        })),
       };
       return line(series, { estimate: "median", isAlone: false, name, nth, axis: axes[panel]!, panel });
     }),
@@ -164,12 +184,8 @@ function lines({ x, points, plot }: Request, results: readonly Result[]): Drawin
 }
 
 function summaryOf({ row, estimates }: Result, name: Quantity): MeasureSummary {
-  const absent = row.unsafe > 0 ? row.runs : row.unanswered;
-  return {
-    count: row.runs - absent,
-    absent,
-    median: Number.isFinite(row[name]) ? estimates[name] : null,
-  } as MeasureSummary;
+  const count = row.unsafe > 0 ? 0 : row.runs - row.unanswered;
+  return { count, median: Number.isFinite(row[name]) ? estimates[name] : null } as MeasureSummary;
 }
 
 /** One panel for each quantity and point, from top to bottom, so that the labels fit on a phone. */
@@ -181,14 +197,16 @@ function bars({ x, points, plot }: Request, results: readonly Result[]): Drawing
       rows: results.flatMap(({ row }) => (row[x] === point[x] ? row : [])),
     })),
   );
+  const labels = groups[0]!.rows.map(({ protocol }) => wrapText(protocol, 13, 120));
+  const left = 16 + 8 * Math.max(...labels.flat().map(({ length }) => length));
   const { axes, layout } = panels(
     groups.map(({ name, point }) => `<b>${inWords(point)[x]}</b>: ${titles[name]}`),
-    { type: "category", autorange: "reversed", ticksuffix: " ", showgrid: false },
-    22 * groups[0]!.rows.length,
-    28,
+    { type: "category", autorange: "reversed", dtick: 1, ticksuffix: " ", showgrid: false },
+    (labels.some((label) => label.length > 1) ? 34 : 23) * groups[0]!.rows.length,
+    32,
   );
   const data = groups.map(({ name, rows }, panel): Data => {
-    // Each bar is labelled with its value, so the quantities share one axis from which their longest bars are read as equal.
+    // Each bar is labelled with its value, so the axis needs no scale, and each quantity can have its own.
     const longest =
       Math.max(0, ...results.flatMap(({ row }) => (Number.isFinite(row[name]) ? row[name]! : []))) || 1;
     const lengthOf = (row: Row): number => (Number.isFinite(row[name]) ? row[name]! / longest : full);
@@ -197,7 +215,7 @@ function bars({ x, points, plot }: Request, results: readonly Result[]): Drawing
       type: "bar",
       orientation: "h",
       yaxis: axes[panel]!,
-      y: rows.map(({ protocol }) => protocol),
+      y: labels.map((label) => label.join("<br>")),
       x: rows.map(lengthOf),
       text: rows.map((row) => [labelOf(row, name), troubleIn(row)].filter(Boolean).join("; ")),
       textposition: rows.map((row) => (isInside(row) ? "inside" : "outside")) as never,
@@ -221,17 +239,10 @@ function bars({ x, points, plot }: Request, results: readonly Result[]): Drawing
     showgrid: false,
     fixedrange: true,
   };
-  return {
-    data,
-    xTitle: "",
-    layout: {
-      ...layout,
-      xaxis,
-      bargap: 0.2,
-      height: layout.height! - 70,
-      margin: { ...layout.margin, b: 30 },
-    },
-  };
+  const annotations = layout.annotations!.map((heading) => ({ ...heading, xshift: 4 - left }));
+  const margin = { ...layout.margin, l: left, r: 40, b: 16 };
+  const height = layout.height! - layout.margin!.b! + margin.b;
+  return { data, xTitle: "", layout: { ...layout, xaxis, annotations, bargap: 0.2, height, margin } };
 }
 
 /** The length of a bar without a value. The longest value has the length 1, which leaves room for its label. */

@@ -1,5 +1,10 @@
 /** A learner's class as an entrant. The handler that takes its requests tells which of the lessons' protocols it follows. */
-import { fastRoundSheet, listedLogSheet, listedPbftSheet } from "../../course/listings/index.ts";
+import {
+  commandInWords,
+  fastRoundSheet,
+  listedLogSheet,
+  listedPbftSheet,
+} from "../../course/listings/index.ts";
 import { isBallot, kindOf, formatValue } from "../../figures/index.ts";
 import { pbftFigure, readPbft } from "../../figures/sheet/index.ts";
 import {
@@ -116,7 +121,8 @@ function logEntrant(
     },
     logEventIn(decision) {
       const { slot, value } = entryIn(decision);
-      return { kind: "applied", slot, entry: value, executed: [] };
+      const entry = { value, executed: [{ command: commandInWords(value) }] };
+      return { kind: "applied", slot, entry, executed: [] };
     },
     leads: (message, from) =>
       ["accept", "heartbeat"].includes(kindOf(message)) ? ballotIn(message, from) : null,

@@ -1,7 +1,9 @@
 import { simulate, type Run } from "../../engine/sim/index.ts";
 import {
+  findHost,
   formatValue,
   mimeBundle,
+  show,
   withDisplay,
   type PlotlyFigure,
   type SheetFigure,
@@ -75,7 +77,12 @@ export async function compare(
       `No run${name === undefined ? "" : ` of ${name}`} was unsafe, so there is none to open.`,
     );
   }
-  return withDisplay({ rows, figure, open }, () => mimeBundle(figure));
+  const result = withDisplay({ rows, figure, open }, () => mimeBundle(figure));
+  // tslab only ever prints the value of a cell.
+  const value = (): string => (show(figure), "");
+  return findHost().name === "tslab"
+    ? Object.defineProperty(result, Symbol.for("nodejs.util.inspect.custom"), { value })
+    : result;
 }
 
 function cellsOf(
@@ -129,6 +136,7 @@ function notesOn(
     ...(singles.length > 0 && cells.some(({ entrant }) => entrant.isLog)
       ? [`Only one value is decided by ${formatList(singles)}.`]
       : []),
+    ...(points.some(({ clients }) => clients > 1) ? ["A run's wait is that of its slowest client."] : []),
     ...(classes.length > 0 && !hasTimeout ? ["A class keeps its own timeouts."] : []),
     ...(rows.some(({ unanswered }) => unanswered > 0)
       ? [`A run without an answer after ${Number(limit.toPrecision(2))} s counts as infinitely slow.`]

@@ -48,6 +48,8 @@ export function libraryEntrant(name: ProtocolName, conditions: Conditions): Entr
   if (name === "Fast Paxos") return fastEntrant(conditions);
   if (isByzantine(name) && conditions.nodes < 4)
     throw new RangeError(`${name} needs at least 4 nodes to tolerate a fault; got ${conditions.nodes}.`);
+  if (name === "Viewstamped Replication" && conditions.nodes % 2 === 0)
+    throw new RangeError(`${name} needs an odd number of nodes; got ${conditions.nodes}.`);
   const { heartbeat, patience, retry } = timesOf(conditions);
   const timing = { heartbeat, patience, spread: patience, retry };
   return {

@@ -106,10 +106,11 @@ export function requestOf(options: CompareOptions): Request {
       `Only one option can be a list, but ${formatList(lists.map(([name]) => name))} are. Call compare once for each value of the other.`,
     );
   for (const [name, [schema, wanted]] of Object.entries(numbers))
-    for (const value of [options[name as keyof typeof numbers] ?? []].flat())
-      if (!v.is(schema, value)) throw new RangeError(`${name} must be ${wanted}; got ${formatValue(value)}.`);
+    for (const value of [options[name as keyof typeof numbers]].flat())
+      if (value !== undefined && !v.is(schema, value))
+        throw new RangeError(`${name} must be ${wanted}; got ${formatValue(value)}.`);
   const plot = [plotted].flat();
-  for (const fault of [given.fault ?? []].flat()) requireOneOf("fault", fault, faults);
+  for (const fault of "fault" in given ? [given.fault].flat() : []) requireOneOf("fault", fault, faults);
   for (const quantity of plot) requireOneOf("quantity", quantity, Object.keys(minRuns));
   const needed = Math.max(...plot.map((quantity) => minRuns[quantity]));
   const runs = givenRuns ?? Math.max(50, needed);

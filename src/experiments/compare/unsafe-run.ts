@@ -18,7 +18,9 @@ export function drawUnsafeRun(
   const run = simulate({ ...timed.setup, trace: "full" });
   const { trace } = run;
   const liars = conditions.fault === "leader lies" && timed.victim !== null ? [timed.victim] : [];
-  const title = `${name}, seed ${seed}: ${liars.map((liar) => `${trace.names[liar]} lies, and `).join("")}${describeViolation(run)}`;
+  // In a log, "client 0" is not node 0.
+  const problem = entrant.isLog ? run.violation!.problem : describeViolation(run);
+  const title = `${name}, seed ${seed}: ${liars.map((liar) => `${trace.names[liar]} lies, and `).join("")}${problem}`;
   try {
     const logSheet = entrant.logSheetFor?.(trace);
     const protocol = {

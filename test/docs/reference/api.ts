@@ -168,7 +168,7 @@ export function apiPage(): string {
     ["| import from | contents |", "|---|---|", ...some.map(rowOf)].join("\n");
   return [
     "# The supported API",
-    "With these six entry points you write a protocol, and then simulate, verify and draw it. Each page begins with a complete example. The entry point\n`paxoslab` combines `core`, `properties` and `sim`.",
+    "With these six entry points you write a protocol, and then simulate, verify and draw it. Each page begins with a complete example. The entry point\n`paxoslab` combines `compare`, `core`, `properties` and `sim`.",
     tableOf(first),
     "The others add further tools, and the protocols of the course.",
     tableOf(specifiers.filter((specifier) => !first.includes(specifier))),

@@ -255,3 +255,27 @@ describe("the means of a sweep", () => {
     ]);
   });
 });
+
+it("every chart and table of a sweep counts the runs that measured nothing or failed", () => {
+  const sweep = runSweep(
+    experiment({
+      name: "censored",
+      question: "How long does it take?",
+      seeds: 20,
+      parameters: { loss: [0, 10, 20] },
+      measures: { took: { title: "time taken", unit: "ms" } },
+      run({ loss }, seed) {
+        if (loss === 10 && seed === 1) throw new Error("a slip");
+        return { took: loss === 10 && seed % 5 === 0 ? null : 7 };
+      },
+    }),
+  );
+  for (const draw of [sweepLines, sweepBars])
+    expect(draw(sweep, { x: "loss", y: "took", estimate: "p95" }).alt).toContain(
+      "No result in 5 of 20 runs at 10.",
+    );
+  expect(sweepDistribution(sweep, { measure: "took", by: "loss" }).alt).toContain(
+    "15 runs (and 5 without a value)",
+  );
+  expect(sweepTable(sweep, { took: "took" }).rows).toEqual([[7], ["7, in 15 of 20 runs"], [7]]);
+});

@@ -4,6 +4,7 @@ import { isOwnSpecifier, missingEntryPoint } from "../../../text/index.ts";
 /** The course's modules that work in a browser, each loaded on first import. */
 const modules: Readonly<Record<string, () => Promise<object>>> = {
   paxoslab: async () => import("../../../api/index.ts"),
+  "paxoslab/compare": async () => import("../../../api/compare.ts"),
   "paxoslab/core": async () => import("../../../api/core.ts"),
   "paxoslab/properties": async () => import("../../../api/properties.ts"),
   "paxoslab/sim": async () => import("../../../api/sim.ts"),

@@ -129,11 +129,3 @@ type SendEvent<V extends ProtocolTypes> = TraceEvent<V> & { readonly kind: "send
 /** The send events of a trace. */
 export const sentIn = <V extends ProtocolTypes>({ events }: Pick<Trace<V>, "events">): SendEvent<V>[] =>
   events.filter((event): event is SendEvent<V> => event.kind === "send");
-
-/** @throws RangeError for an unknown name. */
-export function findProtocol<P extends { readonly name: string }>(name: string, all: readonly P[]): P {
-  const found = all.find((protocol) => protocol.name === name);
-  if (found !== undefined) return found;
-  const names = all.map((protocol) => protocol.name).join(", ");
-  throw new RangeError(`Unknown protocol ${JSON.stringify(name)}. Choose one of: ${names}.`);
-}

@@ -34,7 +34,7 @@ export function classEntrant(Given: ProtocolClass, conditions: Conditions, hasTi
   const pure = protocolOf(hasTimeout ? withTimeout(Given, conditions) : Given, n) as unknown as Protocol<V>;
   const running = (picture?: Partial<Picture<V>>): Protocol<V> => ({
     name,
-    initial: pure.initial,
+    initial: (self) => pure.initial(self),
     step: (state, input, context) => pure.step(state, input, { ...context, twins: liveInstances }),
     ...(picture && { phrases: { picture: picture as Picture<V> } }),
   });

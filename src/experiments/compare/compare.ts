@@ -10,8 +10,8 @@ import {
   type SpaceTimeFigure,
 } from "../../figures/index.ts";
 import { milliseconds, Process, type ProtocolTypes } from "../../protocols/core/index.ts";
-import { formatList } from "../../text/index.ts";
-import { NotebookProgress, simulateWatched, slice, yieldToEventLoop } from "../../tools/verify/index.ts";
+import { formatCount, formatList } from "../../text/index.ts";
+import { inSlices, simulateWatched } from "../../tools/verify/index.ts";
 import { sweepStepwise, type Experiment, type Sweep } from "../sweeps/index.ts";
 import { comparisonChart } from "./chart.ts";
 import { classEntrant, type ProtocolClass } from "./classes.ts";
@@ -89,7 +89,8 @@ function cellsOf(
   protocols: readonly (ProtocolName | ProtocolClass)[],
   { points, hasTimeout }: Request,
 ): readonly Cell[] {
-  if (!Array.isArray(protocols as unknown) || protocols.length === 0)
+  const given: unknown = protocols;
+  if (!Array.isArray(given) || given.length === 0)
     throw new TypeError('compare needs a list of protocols, as in compare(["Multi-Paxos", "PBFT"]).');
   const cells = protocols.flatMap((protocol) => {
     const isClass = typeof protocol !== "string";
@@ -144,7 +145,6 @@ function notesOn(
   ];
 }
 
-/** Runs the cells in slices of time, between which it shows its progress and can be interrupted. */
 async function sweep(cells: readonly Cell[], { runs, seed }: Request, signal?: AbortSignal): Promise<Sweep> {
   const failures: Error[] = [];
   const [number, yesOrNo] = [
@@ -167,29 +167,17 @@ async function sweep(cells: readonly Cell[], { runs, seed }: Request, signal?: A
       }
     },
   };
-  const [steps, progress, start] = [
-    sweepStepwise(comparison, { firstSeed: seed }),
-    new NotebookProgress(),
-    performance.now(),
-  ];
-  try {
-    for (let pauseAt = start + slice; ;) {
-      signal?.throwIfAborted();
-      const step = steps.next();
-      if (failures.length > 0) throw failures[0]!;
-      if (step.done === true) return step.value;
-      if (performance.now() < pauseAt) continue;
-      const { done, total } = step.value;
-      progress.showText(
-        `Comparing: ${done.toLocaleString("en")} of ${total.toLocaleString("en")} runs`,
-        (performance.now() - start) / 1_000,
-      );
-      await yieldToEventLoop();
-      pauseAt = performance.now() + slice;
-    }
-  } finally {
-    progress.end();
-  }
+  const steps = sweepStepwise(comparison, { firstSeed: seed });
+  const next = (): ReturnType<typeof steps.next> => {
+    const step = steps.next();
+    if (failures.length > 0) throw failures[0]!;
+    return step;
+  };
+  return inSlices(
+    { next },
+    ({ done, total }) => `Comparing: ${done.toLocaleString("en")} of ${formatCount(total, "run")}`,
+    signal,
+  );
 }
 
 function measure({ entrant, conditions, isClass }: Cell, seed: number) {

@@ -4,7 +4,13 @@
  */
 import type { Trace } from "../../engine/sim/index.ts";
 import { formatValue } from "../../figures/index.ts";
-import { majority, nodes, type LogAct, type LogSheetLens } from "../../protocols/core/index.ts";
+import {
+  majority,
+  nodes,
+  type LogAct,
+  type LogSheetLens,
+  type ProtocolTypes,
+} from "../../protocols/core/index.ts";
 import type { Raft } from "../../protocols/raft/index.ts";
 import type { ViewstampedReplication } from "../../protocols/viewstamped-replication/index.ts";
 import type { Zab } from "../../protocols/zab/index.ts";
@@ -75,7 +81,7 @@ export function leaderSheet(
   { events }: Trace,
 ): LogSheetLens<unknown, unknown> | undefined {
   const reader = { Raft: raft, Zab: zab, "Viewstamped Replication": viewstamped }[name] as
-    | Reader<never>
+    | Reader<ProtocolTypes>
     | undefined;
   if (reader === undefined) return undefined;
   const quorums = majority(nodes(replicas));

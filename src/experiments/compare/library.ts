@@ -1,7 +1,7 @@
 /** The library's protocols as entrants. */
 import { isByzantine, logSystem, type LogName } from "../../course/scenarios/index.ts";
 import { kindOf } from "../../figures/index.ts";
-import { markPure, nodes, type Protocol, type ProtocolTypes } from "../../protocols/core/index.ts";
+import { markPure, nodes } from "../../protocols/core/index.ts";
 import { fastPaxos, fastPaxosQuorums } from "../../protocols/fast-paxos/index.ts";
 import { oneDecision, timesOf, valueOf, type Entrant } from "./entrant.ts";
 import { leaderSheet } from "./leader-sheets.ts";
@@ -76,7 +76,7 @@ function fastEntrant(conditions: Conditions): Entrant {
   });
   return {
     ...oneDecision,
-    protocol: protocol as unknown as Protocol<ProtocolTypes>,
+    protocol,
     replicas,
     hasProxy: true,
     asks: "all",

@@ -154,7 +154,7 @@ export class TimedRun {
       at + 3 * hop + heartbeat + (this.#conditions.fault === "leader lies" ? 2 * retry : 0);
   }
 
-  #observe(event: TraceEvent<V>): void {
+  #observe(event: TraceEvent): void {
     this.#traffic.observe(event);
     this.#clients.observe(event);
     // Where any replica may propose, the leader is the first to reach phase 2.

@@ -120,8 +120,6 @@ export {
   type WalkPlan,
   branchingWalker,
   localWalker,
-  slice,
-  yieldToEventLoop,
 } from "./walk.ts";
 export { type ExplorerOptions, type ExplorerView, explorerPageHtml, explorerView } from "./explorer.ts";
 export { describeViolation } from "../../engine/sim/index.ts";
@@ -130,7 +128,8 @@ export { tellWithAnomalies } from "./failing-story.ts";
 export { StormActivity } from "./storm-activity.ts";
 export { replayedResult } from "./replayed.ts";
 export { stagedResult, verifyInStages, type Stage, type StagedResult } from "./stages.ts";
-export { NotebookProgress, verdictHtml } from "./display.ts";
+export { verdictHtml } from "./display.ts";
+export { inSlices } from "./in-slices.ts";
 export { patience, TimeLimitError, withTimeLimit } from "./time-limit.ts";
 export { withModelTimeLimit, withWatchdog } from "./step-watchdog.ts";
 export { actorOf } from "./moves.ts";

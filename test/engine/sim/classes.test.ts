@@ -207,7 +207,7 @@ test.each([
   ["a run that is cut back to its last progress", {}, "no progress"],
 ])("live instances give the same run as copies, with %s", (_, more, ending) => {
   for (const seed of ending === "no progress" ? [1] : [1, 2, 3, 4, 5, 6]) {
-    const setup = { ...tallySetup(seed), ...more } as ReturnType<typeof tallySetup>;
+    const setup = { ...tallySetup(seed), ...more };
     const live = simulate(setup);
     expect(live.ended).toBe(ending);
     expect(live).toEqual(simulate({ ...setup, onStep() {} }));

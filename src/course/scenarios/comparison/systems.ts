@@ -96,7 +96,10 @@ export function counterSystem({ nodes: replicas, ...options }: CounterOptions): 
 /** @param library the protocol's module. */
 function served<V extends ProtocolTypes>(
   replicas: number,
-  library: { readonly logEventIn: LogLens<V>; sessionsOf(): { answered(decision: never): Answer | null } },
+  library: {
+    readonly logEventIn: LogLens<V>;
+    sessionsOf(): { readonly answered: (decision: never) => Answer | null };
+  },
   { protocol, lens }: Pick<LogSystem<V>, "protocol" | "lens">,
 ): LogSystem<V> {
   return {
@@ -213,7 +216,7 @@ export type LogName = keyof typeof logs;
 export const logNames: readonly LogName[] = /* @__PURE__ */ Object.keys(logs) as LogName[];
 
 export const logSystem = (name: LogName, options: LogOptions): LogSystem =>
-  logs[name]({ service: counter, ...options } as Options) as unknown as LogSystem;
+  logs[name]({ service: counter, ...options }) as unknown as LogSystem;
 
 export const isByzantine = (name: string): boolean => name === "PBFT" || name === "HotStuff";
 

@@ -22,7 +22,7 @@ test("the comparison notices a base class that changes every decision", async ()
       super.decide([decision ?? null]);
     }
   }
-  const { counts, failures } = await tally(seeds.slice(0, 15), { ...product, Process: Faulty as never });
+  const { counts, failures } = await tally(seeds.slice(0, 15), { ...product, Process: Faulty });
   expect(Object.keys(counts)).toEqual(expect.arrayContaining(["wrong Held", "wrong Violated", "wrong play"]));
   expect(failures[0]).toMatch(/^Seed (\d+): wrong .*\nclass Node extends .*run\.ts \1$/s);
 });

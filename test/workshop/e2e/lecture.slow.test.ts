@@ -82,18 +82,18 @@ const isInWindow = async (phone: Page, name: string): Promise<boolean> => {
 };
 
 describe("a lecture in a workshop", { timeout: 400_000, ...needs(whyNoBrowser) }, () => {
-  it("goes through the ninety-minute plan with PageDown alone, although the server is killed", async () => {
+  it("goes through the ninety-minute plan with PageDown, although the server is killed", async () => {
     const { steps } = await coursePlan("90-minutes");
     const asked = steps.flatMap(({ place, question }) => (question ? { lesson: place!.slug, question } : []));
     const questions = questionsIn(await lessonsOfCourse());
     const { room, instructor, projector, phones, deck } = await openRoom("90-minutes");
     const [titles, polls, slides] = [new Set<string>(), [] as string[], new Set<string>()];
-    /** What the key will do, which is nothing once the workshop is over. */
+    /** What the key will do. */
     const next = async (): Promise<string> => {
       let hint = "";
       await expect
         .poll(async () => (hint = await hintOn(instructor)), { timeout: 30_000 })
-        .toMatch(/^$|^PageDown will (?!open the slides|wait for the (?:game|room))/);
+        .toMatch(/^PageDown will (?!open the slides|wait for the (?:game|room))/);
       return hint;
     };
     await instructor.getByText("PageDown will go to “The meeting”.").waitFor();
@@ -133,7 +133,7 @@ describe("a lecture in a workshop", { timeout: 400_000, ...needs(whyNoBrowser) }
       }
     };
 
-    for (let hint = await next(); hint !== ""; hint = await next()) {
+    for (let hint = await next(); !hint.includes("Really end it"); hint = await next()) {
       for (const title of await instructor.locator(".present-step h2").allInnerTexts()) titles.add(title);
       if (hint.includes("wait for the players")) {
         await play();
@@ -163,6 +163,8 @@ describe("a lecture in a workshop", { timeout: 400_000, ...needs(whyNoBrowser) }
         await expect.poll(async () => hintOn(instructor), { timeout: 30_000 }).not.toBe(hint);
     }
 
+    for (const key of ["PageDown", "Tab", "Enter"]) await instructor.keyboard.press(key);
+
     await projector.getByText("Take your work home").waitFor();
     expect([...titles]).toEqual(steps.map(({ title }) => title));
     const slideAsking = async ({ lesson, question }: (typeof asked)[number]) =>
@@ -189,6 +191,35 @@ describe("a lecture in a workshop", { timeout: 400_000, ...needs(whyNoBrowser) }
         return slideOf(await deck());
       })
       .toBe("cell:title");
+  });
+
+  it("ends the workshop only on “Really end it”, and not on a repeated click or key", async () => {
+    const { instructor, projector } = await openRoom("90-minutes");
+    const button = (name: string) => instructor.getByRole("button", { name, exact: true });
+    const question = instructor.getByRole("alertdialog", { name: "End the workshop?" });
+    await instructor.locator(".steps").getByRole("button").last().click();
+    await button("Next: end the workshop").waitFor();
+    const moves: unknown[] = [];
+    instructor.on("request", (request) => {
+      if (request.url().endsWith("/instructor/moves")) moves.push(request.postDataJSON());
+    });
+
+    await button("Next: end the workshop").dblclick();
+    await button("Keep going").click();
+    await button("End the workshop").press("Enter");
+    for (const key of ["Enter", "PageDown", "PageDown"]) await instructor.keyboard.press(key);
+    // The second click of a double click, which lands on the button that the first has brought up.
+    await button("Really end it").dispatchEvent("click", { detail: 2 });
+    await question.waitFor();
+    await instructor.keyboard.press("PageUp");
+    await question.waitFor({ state: "detached" });
+    expect(moves).toEqual([]);
+
+    await button("End the workshop").press("Enter");
+    for (const key of ["Tab", "Enter"]) await instructor.keyboard.press(key);
+
+    await projector.getByText("Take your work home").waitFor();
+    expect(moves).toEqual([{ kind: "end workshop" }]);
   });
 
   it("takes End, Home and B on the instructor's page", async () => {

@@ -36,10 +36,9 @@ function actionFor(view: InstructorView, command: Extract<Command, { by: Directi
   // What the key should do depends on what the room has done.
   if (waiting.value.length > 0) return { words: "wait for the room", act: () => undefined };
   if (isEnding.value)
-    return {
-      words: "really end the workshop",
-      act: () => (by > 0 ? move({ kind: "end workshop" }) : (isEnding.value = false)),
-    };
+    return by > 0
+      ? { words: "do nothing until you choose “Really end it” or “Keep going”", act: () => undefined }
+      : { words: "keep going", act: () => (isEnding.value = false) };
   const cue = cueIn(view);
   const planned =
     moveOnOverlay(view, by) ?? (cue && kind === "press" && by > 0 ? moveOnSlide(view, cue) : null);

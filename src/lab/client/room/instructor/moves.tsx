@@ -1,5 +1,6 @@
 /** Connects the instructor's page to the room: it polls for the view and sends the instructor's actions ("moves"). */
 import { effect, signal } from "@preact/signals";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import type { InstructorView, InstructorCommand, NewKey } from "../../../host/room.ts";
 import { RefusedError } from "../../server.ts";
 import { download, Button } from "../../ui/controls.tsx";
@@ -28,11 +29,16 @@ effect(() => sessionStorage.setItem(waitingName, JSON.stringify(waiting.value)))
 /** Whether the page is asking if the workshop should really end. */
 export const isEnding = signal(false);
 
+/** Ending the workshop only opens the question, however often it is asked for. */
 export function move(body: InstructorCommand): void {
-  isEnding.value = body.kind === "end workshop" && !isEnding.value;
+  isEnding.value = body.kind === "end workshop";
+  if (!isEnding.value) enqueue(body);
+}
+
+function enqueue(body: InstructorCommand): void {
   // The page has not changed since the last click, so this one is impatience.
   const isRepeat = JSON.stringify(waiting.value.at(-1)?.body) === JSON.stringify(body);
-  if (isEnding.value || isRepeat) return;
+  if (isRepeat) return;
   waiting.value = [...waiting.value, { id: randomKey(), body }];
   void sendMoves();
 }
@@ -77,18 +83,35 @@ const moveNames: Partial<Record<InstructorCommand["kind"], string>> = {
 const nameOf = ({ body }: WaitingMove): string =>
   body.kind === "step" ? `go to step ${body.step + 1}` : (moveNames[body.kind] ?? body.kind);
 
+/** Takes the focus itself, so that its buttons are a Tab away but a repeated Enter presses neither. */
+function EndQuestion() {
+  const dialog = useRef<HTMLParagraphElement>(null);
+  const opener = useRef(document.activeElement);
+  useLayoutEffect(() => dialog.current!.focus(), []);
+  const end = ({ detail: clicks }: MouseEvent): void => {
+    // The question may have appeared under the pointer, between the two clicks of a double click.
+    if (clicks > 1) return;
+    isEnding.value = false;
+    enqueue({ kind: "end workshop" });
+  };
+  const keepGoing = (): void => {
+    isEnding.value = false;
+    if (opener.current instanceof HTMLElement) opener.current.focus();
+  };
+  return (
+    <p class="pending" role="alertdialog" aria-label="End the workshop?" tabIndex={-1} ref={dialog}>
+      End the workshop? Everybody will be asked to save their work.{" "}
+      <Button class="danger" onClick={end}>
+        Really end it
+      </Button>{" "}
+      <Button onClick={keepGoing}>Keep going</Button>
+    </p>
+  );
+}
+
 /** What the instructor has asked for, and has not happened yet. */
 export function Pending() {
-  if (isEnding.value)
-    return (
-      <p class="pending" role="alertdialog" aria-label="End the workshop?">
-        End the workshop? Everybody will be asked to save their work.{" "}
-        <MoveButton class="danger" does={{ kind: "end workshop" }}>
-          Really end it
-        </MoveButton>{" "}
-        <Button onClick={() => (isEnding.value = false)}>Keep going</Button>
-      </p>
-    );
+  if (isEnding.value) return <EndQuestion />;
   if (waiting.value.length === 0) return null;
   return (
     <p class="pending waiting" role="status">

@@ -1,7 +1,7 @@
 /** The slides of a recorded run: one to step through, a game, or the attacks on a listing. */
 import { useMemo, useState } from "preact/hooks";
 import type { Playback, Strike } from "../../../figures/index.ts";
-import { itemsAt, opensOnDiagram, rowsAt } from "../../../figures/stage/index.ts";
+import { cardAt, itemsAt, opensOnDiagram, rowsAt } from "../../../figures/stage/index.ts";
 import { fold } from "../../shared/deck/fold.ts";
 import { letterOf } from "../../shared/deck/slide.ts";
 import { Handler } from "../player/listing.tsx";
@@ -107,6 +107,19 @@ function Steps({ playback, clicker }: Props) {
   );
 }
 
+/** The player's view at its last question, with the card as the answer has left it. */
+function withAnswer(asked: Run, { whole, moves, answered }: Run): Run {
+  const { playback } = asked;
+  if (!playback.isFog || answered === -1) return asked;
+  const cards = [...playback.cards, cardAt(whole, moves, whole.you!, answered + 1)];
+  const answer = { ...asked.moves.at(-1)!, cards: [[playback.you!, cards.length - 1] as const] };
+  return {
+    ...asked,
+    playback: { ...playback, cards, values: whole.values },
+    moves: [...asked.moves.slice(0, -1), answer],
+  };
+}
+
 /** A press gives the answer that wins. A letter gives any answer, after which a press puts it right. */
 function Game({ playback: whole, clicker }: Props) {
   const winning = useMemo(() => winningAnswers(whole), [whole]);
@@ -127,9 +140,10 @@ function Game({ playback: whole, clicker }: Props) {
   };
   useStatus(clicker, question === undefined ? "" : howToChoose);
   const step = run.moves.length;
-  // The whole run is legible on a projector only as a sheet, so any other game keeps the picture of its last question.
+  // The whole run is legible on a projector only as a sheet, so any other game keeps the player's view.
   const isKept = question === undefined && whole.votes === undefined;
-  const pictured = useRun(whole, isKept ? given.slice(0, -1) : given);
+  const asked = useRun(whole, isKept ? given.slice(0, -1) : given);
+  const pictured = useMemo(() => (isKept ? withAnswer(asked, run) : run), [isKept, asked, run]);
   const isDiagram = opensOnDiagram(pictured.playback, pictured.moves);
   return (
     <section class={question === undefined ? "run game over" : "run game"} aria-label={whole.title}>

@@ -84,6 +84,16 @@ describeDecks("a lecture", ({ open, workFolder }) => {
     await shows(page, "Goal met.");
   });
 
+  test("shows on the player's card what the last answer has changed", async () => {
+    const page = await open("/lessons/02-single-decree?present#cell:by-hand-witness");
+    const card = page.locator(".on-screen").getByRole("group", { name: "Kurla" }).locator(".spoken");
+
+    await press(page, "PageDown");
+    expect(await card.textContent()).toMatch(/vote drains.*1:0/);
+    await press(page, "PageDown");
+    expect(await card.textContent()).toMatch(/vote drains.*1:2/);
+  });
+
   test("blanks the screen on B, and leaves the game unanswered", async () => {
     const page = await open("/lessons/03-failures?present#cell:speak-you");
 

@@ -230,7 +230,7 @@ describe("the counterexample to an edit of PBFT", { timeout: 300_000 }, () => {
       -1,
     )!;
     expect([last.quorum, last.rows.length]).toEqual([4, 5]);
-    expect(redMarksIn(last)).toContain("Kurla, view 0: executed on 3 commits");
+    expect(redMarksIn(last)).toContain("Kurla, view 0: received only 3 commits");
   });
 
   test("is played on the stage if the messages are no longer the lesson's", async () => {

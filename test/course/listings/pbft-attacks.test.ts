@@ -22,7 +22,7 @@ test.each([
   ["E", ["Andheri, view 0: had left view 0"]],
   ["F", ["Kurla, view 0: had only 1 prepare", "Andheri, view 0: had only 1 prepare"]],
   ["G", ["Bandra, view 1: omitted certificate"]],
-  ["H", ["Dadar, view 0: executed on 1 commit", "Bandra, view 1: executed on 1 commit"]],
+  ["H", ["Dadar, view 0: received only 1 commit", "Bandra, view 1: received only 1 commit"]],
 ])(
   "the attack on PBFT without line %s ends with its own red mark, and has none before the line matters",
   (letter, marks) => {

@@ -34,7 +34,9 @@ export function ruleLabel(rule: BrokenPbftRule, { view }: PbftColumn): string {
   if (rule.kind === "late") return `had left view ${view}`;
   if (rule.kind !== "too few") return `${rule.kind} certificate`;
   const counted = formatCount(rule.count, rule.of);
-  return rule.of === "prepare" ? `had only ${counted}` : `${deedOn[rule.of]} on ${counted}`;
+  // A column also shows the commits that were sent but have not arrived.
+  if (rule.of === "commit") return `received only ${counted}`;
+  return rule.of === "prepare" ? `had only ${counted}` : `voted on ${counted}`;
 }
 
 function describeRule(rule: BrokenPbftRule, { view, proposed }: PbftColumn, quorum: number): string {

@@ -46,7 +46,7 @@ test("the stamp names only the replicas that had a quorum of commits", () => {
     });
   run.events.push({ kind: "decide", node: 2, decision: { value: "drains" } });
   expect(svgOf(sheetOf(run))).toMatch(/EXECUTED.*>by Andheri</);
-  expect(redMarksIn(sheetOf(run))).toEqual(["Kurla, view 0: executed on 1 commit"]);
+  expect(redMarksIn(sheetOf(run))).toEqual(["Kurla, view 0: received only 1 commit"]);
 });
 
 test("a view-change is marked if no quorum had prepared its certificate", async () => {

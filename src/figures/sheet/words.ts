@@ -51,7 +51,13 @@ export function brokenRuleText(
   const { promise, promising } = termsOf(sheet);
   const label = sheet.columns[broken.column]!.label || "a vote";
   if (broken.kind === "hidden") return `did not report ${label}`;
-  if (broken.kind === "rash") return broken.value === null ? `too few ${promise}s` : `ignored ${label}`;
+  if (broken.kind === "rash") {
+    if (broken.value === null) return `too few ${promise}s`;
+    // If a round has votes for several values, a proposer can heed it and still pick the wrong one.
+    const { boxes, verdict } = sheet.columns[broken.column]!;
+    if (new Set(boxes.flatMap(({ votes }) => votes)).size < 2) return `ignored ${label}`;
+    return `${verdict.kind === "chosen" ? "overturns" : "may overturn"} ${label}`;
+  }
   return `${broken.hasRestarted ? "restarted " : ""}after ${broken.after === "vote" ? "voting in" : promising} ${label}`;
 }
 

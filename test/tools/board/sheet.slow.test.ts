@@ -107,7 +107,7 @@ test("a promise that was held back on the stage waits in its box", async () => {
 
 test("level 12 ends on a sheet that blames the Mayor's choice", async () => {
   const { run } = play((await levelNumbered(12).load()).model, solutions[12]!);
-  expect(describeBrokenRules(boardSheet(run, [], 0).sheet)).toBe("round 2: ignored round 1.");
+  expect(describeBrokenRules(boardSheet(run, [], 0).sheet)).toBe("round 2: overturns round 1.");
 });
 
 describe("level 8, which has a sheet for each slot,", async () => {

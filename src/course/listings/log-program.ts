@@ -39,10 +39,8 @@ export class MultiPaxos extends Process<MultiPaxos, Entry> {
   onPrepare({ ballot, first }: { ballot: Ballot; first: number }, from: NodeId): void {
     if (isAbove(this.promised, ballot)) return;
     this.raisePromise(ballot);
-    this.send(from, "promise", {
-      ballot,
-      votes: Object.values(this.votes).filter(({ slot }) => slot >= first),
-    });
+    const votes = Object.values(this.votes).filter(({ slot }) => slot >= first);
+    this.send(from, "promise", { ballot, votes });
   }
 
   onPromise({ ballot, votes }: { ballot: Ballot; votes: Vote[] }, from: NodeId): void {

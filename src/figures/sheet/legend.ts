@@ -28,6 +28,8 @@ export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = fals
   const middle = { x: 20, y: 0 };
   const pill = (kind: string): string => group(`${kind} plain`, [rect("lozenge", around(middle, 26, 14), 7)]);
   const { promise: word } = termsOf(sheet);
+  // A figure of a few slots makes no claim about the others.
+  const isForAllSlots = sheet.slots?.some(({ isRest }) => isLive || isRest);
   const entries: readonly (readonly [boolean, string, string])[] = [
     ...values.map(
       (value) =>
@@ -52,7 +54,7 @@ export function legendOf({ sheet, shown, isTight, values }: Scene, isLive = fals
     [
       promises.some(({ isCounted }) => isCounted) || sheet.rows.some(({ promised }) => promised),
       sheet.slots === undefined ? bar(true, middle, 16) : group("standing", [bar(true, middle, 11)]),
-      sheet.slots === undefined ? word : "promise, for all slots",
+      isForAllSlots ? "promise, for all slots" : word,
     ],
     [promises.some(({ isCounted }) => !isCounted), bar(false, middle, 16), `${word}, not heard in time`],
     [

@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import { highlightCode } from "../../../kernel/ipynb/browser.ts";
 import type { Excerpt } from "../../shared/deck/excerpt.ts";
-import { fold } from "../../shared/deck/fold.ts";
+import { fold, slideColumns } from "../../shared/deck/fold.ts";
 import { isPicture, type Content, type Part, type Picture } from "../../shared/deck/slide.ts";
 import { Fit } from "./canvas.tsx";
 import { Clicker, useBeats } from "./clicker.ts";
@@ -68,9 +68,6 @@ export function Written({ headline, isTitle, parts, clicker, draw }: WrittenProp
   );
 }
 
-/** The longest line of code that leaves the words around it a comfortable size. */
-const columns = 92;
-
 interface SaidProps {
   readonly part: Exclude<Part, Picture>;
   /** Whether its press has come, if it needs one. */
@@ -98,7 +95,7 @@ function Said({ part, isReached, isRestated }: SaidProps) {
           {part.solution && (
             <Prose
               class={isReached ? "worked" : "worked to-come"}
-              text={`**A solution**\n\n${part.solution.replaceAll(/^```[^]*?^```/gm, (code) => fold(code, columns))}`}
+              text={`**A solution**\n\n${part.solution.replaceAll(/^```[^]*?^```/gm, (code) => fold(code, slideColumns))}`}
             />
           )}
         </>
@@ -114,7 +111,7 @@ function Said({ part, isReached, isRestated }: SaidProps) {
 }
 
 const Code = ({ text }: { readonly text: string }) => (
-  <code dangerouslySetInnerHTML={{ __html: highlightCode(fold(text, columns), "typescript") }} />
+  <code dangerouslySetInnerHTML={{ __html: highlightCode(fold(text, slideColumns), "typescript") }} />
 );
 
 const Excerpts = ({ excerpts }: { readonly excerpts: readonly Excerpt[] }) => (

@@ -1,5 +1,8 @@
 /** Breaks long lines of code between their parts, because a browser would break them at any space. */
 
+/** The longest line of code that leaves the words around it a comfortable size. */
+export const slideColumns = 100;
+
 /** Strings, comments, brackets, and the places where a line may break, each of which is the end of its match. */
 const token =
   /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|`[^`]*`|\/[/*].*|(?<open>[([{])|(?<close>[)\]}])|(?<gap>[,;] | = | (?=&& |\|\| |\?\? )|(?<=\)) (?=[a-z])|(?<=[)\]])(?=\.\w+\())/g;

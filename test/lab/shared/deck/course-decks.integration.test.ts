@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { slugger, titlesIn } from "../../../../src/kernel/ipynb/browser.ts";
 import { deckOf } from "../../../../src/lab/shared/deck/deck.ts";
+import { slideColumns } from "../../../../src/lab/shared/deck/fold.ts";
 import { findSlide, isPicture, shownOn } from "../../../../src/lab/shared/deck/slide.ts";
 import { taskOf } from "../../../../src/lab/shared/tasks.ts";
 import { coursePlan, planNames } from "../../../workshop/course.ts";
@@ -37,6 +38,13 @@ describe.each(writtenSlugs)("the written deck of %s", async (slug) => {
     const isCrowded = ({ parts }: (typeof written)[number]) =>
       parts.filter(isPicture).length > 1 || parts.filter(({ kind }) => kind === "item").length > 3;
     expect(written.filter(isCrowded).map(({ headline }) => headline)).toEqual([]);
+  });
+
+  test("quotes no line of a listing that would have to be folded", () => {
+    const lines = written
+      .flatMap(({ parts }) => parts.flatMap((part) => (part.kind === "lines" ? part.excerpts : [])))
+      .flatMap((excerpt) => excerpt.lines.flatMap(({ code }) => code ?? []));
+    expect(lines.filter(({ length }) => length > slideColumns)).toEqual([]);
   });
 
   test("asks every question of the lesson once, on a slide that PageDown reaches unless its section is optional", () => {

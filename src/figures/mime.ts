@@ -28,12 +28,7 @@ export function mimeBundle(figure: Figure | SheetFigure): MimeBundle;
 export function mimeBundle(figure: Figure | SheetFigure, narrow?: string): MimeBundle {
   switch (figure.kind) {
     case "plotly":
-      return {
-        // For VS Code and the lab. JupyterLab without the Plotly extension falls back to the HTML.
-        "application/vnd.plotly.v1+json": { data: figure.data, layout: figure.layout, config: figure.config },
-        "text/html": plotlyHtml(figure, libraryFor(figure)),
-        "text/plain": `${figure.title}\n${figure.alt}`,
-      };
+      return plotlyBundle(figure, drawStillChart(figure));
     case "space-time":
     case "timeline":
     case "log":
@@ -49,6 +44,16 @@ export function mimeBundle(figure: Figure | SheetFigure, narrow?: string): MimeB
     case "table":
       return { "text/html": tableHtml(figure), "text/plain": tableText(figure) };
   }
+}
+
+/** @param still - The SVG that stands in for the chart where scripts do not run, if there is one. */
+export function plotlyBundle(figure: PlotlyFigure, still: string | null): MimeBundle {
+  return {
+    // For VS Code and the lab. JupyterLab without the Plotly extension falls back to the HTML.
+    "application/vnd.plotly.v1+json": { data: figure.data, layout: figure.layout, config: figure.config },
+    "text/html": chartHtml(figure, libraryFor(figure), still),
+    "text/plain": `${figure.title}\n${figure.alt}`,
+  };
 }
 
 function diagramOf(figure: Figure | SheetFigure, narrow: string | undefined): Diagram {
@@ -186,8 +191,11 @@ export function spaceTimeHtml(
  * @param library - A script that defines `Plotly`, or null if the page already has it.
  */
 export function plotlyHtml(figure: PlotlyFigure, library: string | null): string {
+  return chartHtml(figure, library, drawStillChart(figure));
+}
+
+function chartHtml(figure: PlotlyFigure, library: string | null, still: string | null): string {
   const { data, layout, config, alt } = figure;
-  const still = drawStillChart(figure);
   return [
     `<div class="paxoslab-plotly" role="img" aria-label="${escapeXml(alt)}">`,
     `<div class="paxoslab-plot" style="width:100%">${still === null ? escapeXml(alt) : imageHtml(still, alt)}</div>`,

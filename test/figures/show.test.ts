@@ -10,6 +10,7 @@ import {
   type Host,
   type MimeBundle,
 } from "../../src/figures/index.ts";
+import { render } from "../../src/kernel/worker/display/render.ts";
 import { embedPlotlyAgain } from "../support/fixtures/figures/html.ts";
 import { calm, troubled } from "./support/runs.ts";
 
@@ -123,7 +124,8 @@ describe("show on different hosts", () => {
     Object.assign(globalThis, { __tslab__: { require: () => ({ display }) } });
     show("hello");
     show(table([{ a: 1 }]));
-    expect(raw.map(([type]) => type)).toEqual(["text/markdown", "text/html"]);
+    show({ data: [{ type: "bar", y: [1] }] });
+    expect(raw.map(([type]) => type)).toEqual(["text/markdown", "text/html", "text/html"]);
   });
 
   test("plain Node prints plain text", () => {
@@ -143,8 +145,42 @@ test("a figure renders through Jupyter.display, and as plain text through util.i
   expect(JSON.parse(JSON.stringify(figure))).toEqual({ ...figure });
 });
 
-test("show draws a figure in Plotly's own form", () => {
-  const figure = { data: [{ x: [1, 2], y: [3, 4] }], layout: { title: { text: "Latency" } } };
-  show(figure, { host });
-  expect(last()["application/vnd.plotly.v1+json"]).toMatchObject(figure);
+describe("show of a figure in Plotly's own form", () => {
+  const plotly = "application/vnd.plotly.v1+json";
+
+  test.each([
+    ["a layout and no trace type", { data: [{ x: [1, 2], y: [3, 4] }], layout: { title: "Latency" } }],
+    ["a trace type and no layout", { data: [{ type: "bar", y: [3, 4] }] }],
+    ["typed arrays and bigints", { data: [{ x: Uint8Array.of(1), y: [2n] }], layout: {} }],
+  ])("draws one with %s as the kernel draws a cell's value", async (_, figure) => {
+    show(figure, { host });
+    expect(html(last())).toContain("Plotly.newPlot");
+    expect(last()[plotly]).toEqual((await render(figure)).bundle?.data[plotly]);
+  });
+
+  test("prints other values that have data and a layout", () => {
+    show({ data: [{ ward: "Kurla" }], layout: {} }, { host });
+    expect(Object.keys(last())).toEqual(["text/plain"]);
+  });
+
+  test("leaves 3D traces to a host that can draw them, and otherwise says that it cannot", () => {
+    const figure = { data: [{ type: "surface", z: [[1]] }] };
+    const display = vi.fn<(value: unknown) => void>();
+    show(figure, { host: { ...host, display } });
+    expect(display.mock.calls).toMatchObject([[figure]]);
+    show(figure, { host });
+    expect(shown).toEqual([
+      { "text/plain": "A Plotly chart\nDrawing surface traces needs a notebook with the paxoslab kernel." },
+    ]);
+  });
+});
+
+test.each([
+  [{ title: "Votes" }, 'show has no option "title"'],
+  [{ host: "tslab" }, 'The option "host" of show must be an object'],
+  [null, "must be its options"],
+  ["Votes", "must be its options"],
+  [table([{ a: 1 }]), "To show two values, call it twice."],
+])("show refuses the options %j", (options, sentence) => {
+  expect(() => show("hello", options as never)).toThrow(sentence);
 });

@@ -128,6 +128,18 @@ it.each([
   expect(/It has no static image: (.*?)<script>/.exec(html)?.[1]).toBe(reason);
 });
 
+it("show displays a Plotly figure as a cell's value is displayed, and in the order of the calls", async () => {
+  const figures = new URL("../../../dist/api/figures.js", import.meta.url).href;
+  const figure = '{ data: [{ type: "bar", y: [1] }] }';
+  const ran = await run(`const { show } = await import("${figures}"); show(${figure}); show("after");`);
+  const { "text/plain": _, ...asValue } = await bundleOf(`(${figure})`);
+  expect(asValue).toHaveProperty(["text/html"]);
+  expect(ran.shown.map(([, bundle]) => bundle)).toMatchObject([
+    asValue,
+    { "text/markdown": "after", "text/plain": "after" },
+  ]);
+});
+
 it("image bytes are displayed as images", async () => {
   const buffer = `Buffer.from("${pngBase64}", "base64")`;
   const sized = { "image/png": pngBase64, "text/plain": "PNG image (70 bytes)" };

@@ -3,8 +3,7 @@ import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { licenceComment } from "../../../platform/files/licences.ts";
 import { jsonForScript } from "../../worker/display/markup.ts";
-import { withTitleObjects } from "../../worker/display/plotly.ts";
-import { escapeHtml } from "../../../text/index.ts";
+import { escapeHtml, withTitleObjects } from "../../../text/index.ts";
 import { framePolicy } from "./policy.ts";
 
 export const figureClass = "figure";

@@ -1,6 +1,6 @@
 import Anser from "anser";
 import { createMarkdown, highlightCode, type Heading, type MarkdownRenderer } from "../markdown.ts";
-import { plotlyMime, tracesBeyondCartesian } from "../../worker/display/plotly.ts";
+import { plotlyMime } from "../../worker/display/plotly.ts";
 import { tableIn, withControls } from "../../worker/display/table-controls.ts";
 import {
   foldedTitle,
@@ -13,7 +13,7 @@ import {
   type Notebook,
   type Output,
 } from "../types.ts";
-import { escapeHtml, isRecord } from "../../../text/index.ts";
+import { escapeHtml, isRecord, tracesBeyondCartesian } from "../../../text/index.ts";
 import { inlineImages } from "./images.ts";
 import { overwriteLines } from "../terminal-lines.ts";
 import {

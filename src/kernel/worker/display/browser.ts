@@ -1,3 +1,3 @@
 /** What browser code needs in order to render cell outputs. */
-export { plotlyMime, tracesBeyondCartesian, withTitleObjects } from "./plotly.ts";
+export { plotlyMime } from "./plotly.ts";
 export { addTableControls, tableIn } from "./table-controls.ts";

@@ -8,9 +8,9 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { licenceComment } from "../../../platform/files/licences.ts";
 import { folderOfPackage, installCommand } from "../../project/packages.ts";
-import { escapeHtml, formatList } from "../../../text/index.ts";
+import { escapeHtml, formatList, tracesBeyondCartesian } from "../../../text/index.ts";
 import { imageHtml, jsonForScript, svgForms } from "./markup.ts";
-import { drawPlotly, tracesBeyondCartesian, type Plotly, type PlotlyFigure } from "./plotly.ts";
+import { drawPlotly, type Plotly, type PlotlyFigure } from "./plotly.ts";
 import type { Representations } from "./properties.ts";
 
 /** The parts of the libraries that are used here. */

@@ -1,12 +1,13 @@
 import { types } from "node:util";
 import { crc32, deflateSync } from "node:zlib";
+import { plotlyFigureIn, toChartJson } from "../../../text/index.ts";
 import { renderSvg, renderElement, renderLink, beginsAsSvg, svgForms } from "./markup.ts";
 import { type Representations, hasProperty, isInspectable, methodOf, propertyValue } from "./properties.ts";
 import { renderTable } from "./tables.ts";
 import { currentCell } from "../current-cell.ts";
 import { kernelGlobal } from "../protocol.ts";
 import type { Libraries } from "./libraries.ts";
-import { plotlyMime, traceTypes, withTitleObjects, type PlotlyFigure } from "./plotly.ts";
+import { plotlyMime } from "./plotly.ts";
 import { describe } from "./text.ts";
 
 type Found = Representations | undefined | Promise<Representations | undefined>;
@@ -35,13 +36,13 @@ function renderVega(value: unknown): Found {
     ...Object.fromEntries(
       versions.map((each) => [
         `application/vnd.${library.replace("-", "")}.v${each}+json`,
-        asJson(specification),
+        toChartJson(specification),
       ]),
     ),
     "text/plain": describe(specification),
   };
   // Pass a copy, because Vega mutates its data.
-  const drawn = libraries()?.vega(asJson(specification), library === "vega-lite");
+  const drawn = libraries()?.vega(toChartJson(specification), library === "vega-lite");
   return drawn?.then((more) => ({ ...forms, ...more })) ?? forms;
 }
 
@@ -57,48 +58,12 @@ function renderJsx(value: unknown): Found {
   return isPreact ? libraries()?.jsx(value, "preact") : undefined;
 }
 
-/** The properties that hold the data of Plotly's traces. */
-const traceData =
-  "x y z values labels r theta lat lon locations open ids parents dimensions link cells value a image".split(
-    " ",
-  );
-
-/** Recognises a figure in the form of `Plotly.newPlot`: `{ data: [{ type: "bar", y: [1, 2] }], layout }`. */
 function renderPlotly(value: unknown): Found {
-  if (!isInspectable(value)) return undefined;
-  const [data, layout] = [propertyValue(value, "data"), propertyValue(value, "layout")];
-  if (!Array.isArray(data) || data.length === 0 || !data.every(isTrace)) return undefined;
-  // Many other objects have a `data` property, so also require a layout or a trace type.
-  if (!isInspectable(layout) && !data.some((trace: object) => hasProperty(trace, "type"))) return undefined;
-  const [config, frames] = [propertyValue(value, "config"), propertyValue(value, "frames")];
-  const parts = { data, layout: isInspectable(layout) ? layout : {}, config, frames };
-  const given = withTitleObjects(asJson(parts) as PlotlyFigure);
-  // Frontends draw this with their own plotly.js, whose toolbar offers to upload the chart by default.
-  const figure = { ...given, config: { ...given.config, showSendToCloud: false } };
+  const figure = plotlyFigureIn(value, propertyValue);
+  if (figure === null) return undefined;
   const forms = { [plotlyMime]: figure };
   const drawn = libraries()?.plotly(figure, currentCell());
   return drawn?.then((more) => ({ ...forms, ...more })) ?? forms;
-}
-
-function isTrace(value: unknown): boolean {
-  if (!isInspectable(value)) return false;
-  const type = propertyValue(value, "type") ?? "scatter";
-  return (
-    typeof type === "string" &&
-    traceTypes.has(type) &&
-    traceData.some(
-      (name) => typeof propertyValue(value, name) === "object" || (type === "indicator" && name === "value"),
-    )
-  );
-}
-
-/** Converts a value to plain JSON, turning typed arrays into arrays and bigints into numbers. */
-function asJson(value: unknown): unknown {
-  const text = JSON.stringify(value, (_, part: unknown) => {
-    if (typeof part === "bigint") return Number(part);
-    return ArrayBuffer.isView(part) && !(part instanceof DataView) ? Array.from(part as Uint8Array) : part;
-  });
-  return JSON.parse(text);
 }
 
 const recognizers: readonly ((value: unknown) => Found)[] = [

@@ -14,6 +14,8 @@
  *     ) => void;
  *
  *     const publish = globalThis[Symbol.for("paxoslab.publish")];
+ *
+ * `Symbol.for("paxoslab.display")` likewise holds `display`, whose global name a cell may have taken for itself.
  */
 import { randomUUID } from "node:crypto";
 import { types } from "node:util";
@@ -53,7 +55,7 @@ export class Displays {
   /** For each cell, a promise that resolves when its last pending display has been emitted. */
   readonly #pending = new Map<number, Promise<void>>();
 
-  /** Also defines the global `publish` function for libraries. */
+  /** Also defines the global functions for libraries. */
   constructor(sink: DisplaySink) {
     this.#sink = sink;
     const publish = (shown: unknown, options: { readonly update?: boolean } = {}): void => {
@@ -62,9 +64,11 @@ export class Displays {
           `The published value must have the form { data: { "text/plain": "…" } }, not ${describe(shown)}.`,
         );
       }
-      sink.emit(bundle(shown), options.update === true);
+      const published = bundle(shown);
+      this.#inTurn({ bundle: published }, () => sink.emit(published, options.update === true));
     };
     Object.defineProperty(globalThis, Symbol.for("paxoslab.publish"), { value: publish });
+    Object.defineProperty(globalThis, Symbol.for("paxoslab.display"), { value: this.display });
   }
 
   readonly display = (value: unknown, options: DisplayOptions = {}): DisplayHandle => {
@@ -87,13 +91,17 @@ export class Displays {
   }
 
   #show(id: string, value: unknown, { raw, allRows }: DisplayOptions, isUpdate: boolean): void {
-    const cell = currentCell();
     const rendering = raw ? { bundle: rawBundle(value) } : (allRows ? renderAllRows : renderSettled)(value);
-    const before = this.#pending.get(cell);
-    const emit = ({ bundle: shown, failure }: Rendering): void => {
+    this.#inTurn(rendering, ({ bundle: shown, failure }) => {
       if (failure) this.#sink.fail(failure.error);
       if (shown) this.#sink.emit({ ...shown, transient: { display_id: id } }, isUpdate);
-    };
+    });
+  }
+
+  /** Emits a rendering once it is ready and the cell's earlier ones have been emitted. */
+  #inTurn(rendering: Rendering | Promise<Rendering>, emit: (rendering: Rendering) => void): void {
+    const cell = currentCell();
+    const before = this.#pending.get(cell);
     if (!before && !types.isPromise(rendering)) return emit(rendering);
     const emitInTurn = async (): Promise<void> => {
       await before;

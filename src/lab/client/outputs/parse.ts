@@ -1,4 +1,5 @@
-import { plotlyMime, tracesBeyondCartesian } from "../../../kernel/worker/display/browser.ts";
+import { tracesBeyondCartesian } from "../../../text/index.ts";
+import { plotlyMime } from "../../../kernel/worker/display/browser.ts";
 import type { MimeBundle, Output } from "../../host/lessons.ts";
 import type { LayoutAxis } from "plotly.js";
 

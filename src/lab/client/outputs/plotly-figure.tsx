@@ -3,8 +3,7 @@ import type { Config, Data, Layout } from "plotly.js";
 import plotlyAddress from "plotly.js-cartesian-dist-min/plotly-cartesian.min.js?url";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { useMedia, NearViewport, whenLongIdle } from "../ui/hooks.ts";
-import { withTitleObjects } from "../../../kernel/worker/display/browser.ts";
-import { isRecord } from "../../../text/index.ts";
+import { isRecord, withTitleObjects } from "../../../text/index.ts";
 import { hideOverlappingTicks } from "./parse.ts";
 import { isPrinting } from "./printing.ts";
 

@@ -12,7 +12,7 @@ import type {
 } from "./figure.ts";
 import { drawStillChart } from "./still/chart.ts";
 import { imageHtml } from "./still/image.ts";
-import { escapeXml } from "../text/index.ts";
+import { escapeXml, toPlotlyJson } from "../text/index.ts";
 
 /** A value in several formats, by MIME type; the host takes the richest one it supports. */
 export type MimeBundle = Readonly<Record<string, unknown>> & { readonly "text/plain": string };
@@ -50,11 +50,13 @@ export function mimeBundle(figure: Figure | SheetFigure, narrow?: string): MimeB
 export function plotlyBundle(figure: PlotlyFigure, still: string | null): MimeBundle {
   return {
     // For VS Code and the lab. JupyterLab without the Plotly extension falls back to the HTML.
-    "application/vnd.plotly.v1+json": { data: figure.data, layout: figure.layout, config: figure.config },
+    "application/vnd.plotly.v1+json": jsonOf(figure),
     "text/html": chartHtml(figure, libraryFor(figure), still),
     "text/plain": `${figure.title}\n${figure.alt}`,
   };
 }
+
+const jsonOf = ({ data, layout, config }: PlotlyFigure) => toPlotlyJson({ data, layout, config }) as object;
 
 function diagramOf(figure: Figure | SheetFigure, narrow: string | undefined): Diagram {
   const { outcome = null, isChangeable = false } = figure.kind === "space-time" ? figure : {};
@@ -195,11 +197,11 @@ export function plotlyHtml(figure: PlotlyFigure, library: string | null): string
 }
 
 function chartHtml(figure: PlotlyFigure, library: string | null, still: string | null): string {
-  const { data, layout, config, alt } = figure;
+  const { alt } = figure;
   return [
     `<div class="paxoslab-plotly" role="img" aria-label="${escapeXml(alt)}">`,
     `<div class="paxoslab-plot" style="width:100%">${still === null ? escapeXml(alt) : imageHtml(still, alt)}</div>`,
-    dataScript({ data, layout, config }),
+    dataScript(jsonOf(figure)),
     library === null ? "" : `<script>${embeddable(library)}</script>`,
     `<script>${drawScript}</script>`,
     `</div>`,

@@ -5,6 +5,7 @@ export { escapeHtml, escapeMarkdown, escapeRegExp, escapeXml, shellArgument } fr
 export {
   plotlyFigureIn,
   toChartJson,
+  toPlotlyJson,
   tracesBeyondCartesian,
   withTitleObjects,
   type PlotlyJson,

@@ -46,7 +46,7 @@ export function plotlyFigureIn(value: unknown, read: Read = Reflect.get): Plotly
   // Many other objects have a `data` property, so also require a layout or a trace type.
   if (!isObject(layout) && data.every((trace: object) => read(trace, "type") === undefined)) return null;
   const parts = { data, layout: isObject(layout) ? layout : {}, config, frames };
-  const given = withTitleObjects(toChartJson(parts) as PlotlyJson);
+  const given = withTitleObjects(toPlotlyJson(parts) as PlotlyJson);
   // Frontends draw this with their own plotly.js, whose toolbar offers to upload the chart by default.
   return { ...given, config: { ...given.config, showSendToCloud: false } };
 }
@@ -81,14 +81,35 @@ export function withTitleObjects<Json>(part: Json): Json {
   return Object.fromEntries(entries) as Json;
 }
 
-/** Converts a chart's data to plain JSON, turning typed arrays into arrays and bigints into numbers. */
-export function toChartJson(value: unknown): unknown {
+/**
+ * Converts a Plotly figure to plain JSON. Plotly ignores the time zone in a date string, so each instant is written as local
+ * time, which is also how Plotly draws a `Date` that it is given directly.
+ */
+export const toPlotlyJson = (figure: unknown): unknown => toChartJson(figure, localTimeOf);
+
+/* oxlint-disable no-restricted-globals -- this formats a given time, and reads no clock */
+/** The local time of a `Date`, `Temporal.Instant` or `Temporal.ZonedDateTime`, and null for any other value. */
+function localTimeOf(value: unknown): string | null {
+  if (!isObject(value)) return null;
+  const time: unknown = value instanceof Date ? value.getTime() : Reflect.get(value, "epochMilliseconds");
+  if (typeof time !== "number" || Number.isNaN(time) || !("toJSON" in value)) return null;
+  const offset = new Date(time).getTimezoneOffset() * 60_000;
+  return new Date(time - offset).toISOString().replace("T", " ").replace("Z", "");
+}
+/* oxlint-enable no-restricted-globals */
+
+/**
+ * Converts a chart's data to plain JSON, turning typed arrays into arrays and bigints into numbers.
+ *
+ * @param formatDate - Returns the string for a date, or null to leave the value to its `toJSON`.
+ */
+export function toChartJson(value: unknown, formatDate?: (part: unknown) => string | null): unknown {
   const text = JSON.stringify(value, function (this: object, key, part: unknown) {
     // `part` has already been through `toJSON`.
     const original: unknown = Reflect.get(this, key);
     if (typeof part === "bigint") return Number(part);
     const isTypedArray = ArrayBuffer.isView(original) && !(original instanceof DataView);
-    return isTypedArray ? Array.from(original as Uint8Array) : part;
+    return isTypedArray ? Array.from(original as Uint8Array) : (formatDate?.(original) ?? part);
   });
   return JSON.parse(text);
 }

@@ -118,7 +118,10 @@ export function drawStillChart(figure: PlotlyFigure): string | null {
 }
 
 const isSupported = ({ type = "scatter", x, y, colorscale = [] }: TraceSpec): boolean =>
-  ["scatter", "bar", "heatmap"].includes(type) && [x, y, colorscale].every((list) => Array.isArray(list));
+  ["scatter", "bar", "heatmap"].includes(type) &&
+  [x, y, colorscale].every((list) => Array.isArray(list)) &&
+  // An axis has numbers or categories, but no dates.
+  [x, y].flat().every((datum) => datum === null || typeof datum !== "object");
 
 const panelOf = ({ yaxis = "y" }: TraceSpec): string => yaxis;
 

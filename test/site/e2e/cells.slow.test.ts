@@ -27,6 +27,21 @@ async function run(source: string): Promise<string> {
 
 const textIn = ({ data }: MimeBundle): string => data["text/plain"] as string;
 
+it("in the browser kernel, show passes a Plotly figure to the page", async () => {
+  const shown = Promise.withResolvers<MimeBundle>();
+  const done = Promise.withResolvers<Outcome>();
+  worker.onMessage = (message) => {
+    if (message.kind === "display") shown.resolve(message.bundle);
+    if (message.kind === "done") done.resolve(message.outcome);
+  };
+  const source = `import { show } from "paxoslab/figures"; show({ data: [{ type: "bar", x: [new Date(2026, 2, 1)] }] });`;
+  worker.post({ id: ++count, label: `In [${count}]`, source });
+  expect((await done.promise).kind).not.toBe("error");
+  expect((await shown.promise).data["application/vnd.plotly.v1+json"]).toMatchObject({
+    data: [{ type: "bar", x: ["2026-03-01 00:00:00.000"] }],
+  });
+});
+
 it("the browser kernel reports the import of a missing export", async () => {
   expect(await run(`import { nothing } from "paxoslab/core"; nothing`)).toContain(
     'The module "paxoslab/core" does not provide an export named "nothing". If this worked with an earlier release',

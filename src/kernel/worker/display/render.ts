@@ -1,6 +1,8 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import { inspect, types } from "node:util";
+import { toPlotlyJson } from "../../../text/index.ts";
 import type { MimeBundle } from "../protocol.ts";
+import { plotlyMime } from "./plotly.ts";
 import { type Representations, displayMethod, isDictionary } from "./properties.ts";
 import { representationsOf } from "./representations.ts";
 import { renderTable } from "./tables.ts";
@@ -124,11 +126,12 @@ function textOnly(value: unknown): MimeBundle {
 /** Converts all parts to JSON. Throws on values that JSON cannot represent, such as cycles. */
 export function bundle(parts: Representations): MimeBundle {
   const { data, metadata = {}, transient = {} } = parts;
-  return JSON.parse(JSON.stringify({ data, metadata, transient }, bytesAsBase64)) as MimeBundle;
+  return JSON.parse(JSON.stringify({ data, metadata, transient }, toJson)) as MimeBundle;
 }
 
 /** A JSON replacer that reads the original value, since `Buffer.toJSON` has already converted it. */
-function bytesAsBase64(this: unknown, key: string, value: unknown): unknown {
+function toJson(this: unknown, key: string, value: unknown): unknown {
+  if (key === plotlyMime && isDictionary(value)) return toPlotlyJson(value);
   const original = (this as Representations)[key];
   return original instanceof Uint8Array ? Buffer.from(original).toString("base64") : value;
 }

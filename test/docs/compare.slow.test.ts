@@ -1,6 +1,8 @@
 import { readFile } from "node:fs/promises";
+import { stripTypeScriptTypes } from "node:module";
 import { expect, test, vi } from "vitest";
 import { compare } from "../../src/api/compare.ts";
+import { milliseconds } from "../../src/api/core.ts";
 import { Paxos } from "../../src/api/scenarios.ts";
 
 const page = await readFile(new URL("../../docs/compare.md", import.meta.url), "utf8");
@@ -11,12 +13,14 @@ const AsyncFunction = (async () => undefined).constructor as new (
 test("the examples of docs/compare.md print what the page shows, and display their figures", async () => {
   const code = Array.from(page.matchAll(/```ts\n(.*?)```/gs), ([, block]) => block).join("\n");
   const [log, show] = [vi.fn<(...values: unknown[]) => void>(), vi.fn<(figure: { kind?: string }) => void>()];
-  await new AsyncFunction("compare", "Paxos", "console", "show", code.replaceAll(/^import.*$/gm, ""))(
-    compare,
-    Paxos,
-    { log },
-    show,
-  );
+  await new AsyncFunction(
+    "compare",
+    "Paxos",
+    "milliseconds",
+    "console",
+    "show",
+    stripTypeScriptTypes(code).replaceAll(/^import.*$/gm, ""),
+  )(compare, Paxos, milliseconds, { log }, show);
   expect(log.mock.calls.map((values) => `${values.join(" ")}\n`).join("")).toBe(
     /```text\n(.*?)```/s.exec(page)![1],
   );

@@ -302,7 +302,11 @@ export class SimulatedCluster<V extends ProtocolTypes> {
 }
 
 /** @throws RangeError if a protocol sets a timer to an invalid time. */
-function requireSpan(protocol: string, timer: string, { min, max }: TimerSpan): void {
+function requireSpan(protocol: string, timer: string, { min, max }: Partial<TimerSpan>): void {
+  if (min === undefined || max === undefined)
+    throw new RangeError(
+      `${protocol} sets the timer ${JSON.stringify(timer)} without a range. Give it { min, max }, in microseconds.`,
+    );
   if (Number.isInteger(min) && Number.isInteger(max) && 0 <= min && min <= max) return;
   throw new RangeError(
     `${protocol} sets the timer ${JSON.stringify(timer)} to run from ${min} to ${max}; ` +

@@ -36,8 +36,8 @@ export default experiment({
       { title: "n² messages", measure: "messages", factor: 1, power: 2 },
       { title: "4 n messages", measure: "messages", factor: 4, power: 1 },
       { title: "0.19 n³ kB", measure: "kilobytes", factor: 0.19, power: 3 },
-      { title: "0.32 n² kB", measure: "kilobytes", factor: 0.32, power: 2 },
-      { title: "1.1 n kB", measure: "kilobytes", factor: 1.1, power: 1 },
+      { title: "0.35 n² kB", measure: "kilobytes", factor: 0.35, power: 2 },
+      { title: "1.3 n kB", measure: "kilobytes", factor: 1.3, power: 1 },
     ],
   },
   refuses: ({ nodes }) =>

@@ -103,7 +103,7 @@ export function sweepTable<P extends Point, M extends Measures>(
 }
 
 /** Rounds to three significant digits, or to an integer from 100 upwards. */
-const threeDigits = (value: number): number =>
+export const threeDigits = (value: number): number =>
   value >= 100 ? Math.round(value) : Number(value.toPrecision(3));
 
 /** The options of `sweepDistribution`. */

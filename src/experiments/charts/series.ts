@@ -127,7 +127,9 @@ export function describeSeries(
       const at = listed.map(({ x, estimate }) => `${formatEstimate(estimate)} at ${x}`).join("; ");
       const gaps = entry.points.flatMap((point) => {
         const { count } = point.measures[name]!;
-        return count === point.runs ? [] : `${point.runs - count} of ${point.runs} runs at ${point.x}`;
+        return count === point.runs
+          ? []
+          : `${point.runs === 1 ? "the run" : `${point.runs - count} of ${point.runs} runs`} at ${point.x}`;
       });
       const found =
         at === "" ? "never measured" : `${at}${gaps.length === 0 ? "" : `. No result in ${gaps.join("; ")}`}`;

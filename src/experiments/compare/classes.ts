@@ -84,7 +84,7 @@ function withTimeout(Given: ProtocolClass, { nodes, timeout }: Conditions): Prot
   // A smaller number would be one of milliseconds, and the class would take the new value for a thousand times too long.
   if (typeof own !== "number" || own < milliseconds(1))
     throw new TypeError(
-      `The option timeout would change nothing in ${Given.name}. Give the class a field \`timeout = milliseconds(200)\`, and set its timers from that.`,
+      `The option timeout would change nothing in ${Given.name}. Give the class a field \`timeout = milliseconds(200)\`, and use it as in setTimer("retry", { min: this.timeout, max: 2 * this.timeout }).`,
     );
   const Timed = class extends Given {
     timeout = milliseconds(timeout);

@@ -83,9 +83,10 @@ function fastEntrant(conditions: Conditions): Entrant {
     coordinator: 0,
     requestFor: ({ command }) => ({ kind: "propose", value: command }),
     notes: [
-      clients === 1
-        ? "Fast Paxos is favoured: it decides one value, in a round that was opened in advance, for a client without a rival."
-        : "Fast Paxos decides one value, and has one coordinator, which is not replaced.",
+      "Fast Paxos is favoured: it decides one value, in a round that was opened in advance, and a lone client has no rival.",
+      ...(clients > 1 && conditions.fault === "leader crashes"
+        ? ["Its only coordinator is not replaced."]
+        : []),
     ],
   };
 }

@@ -1,8 +1,9 @@
+import { threeDigits } from "../charts/index.ts";
 import type { Estimate, PointSummary } from "../sweeps/index.ts";
 import { minRuns, type Conditions, type Quantity } from "./options.ts";
 
 /**
- * The results of one protocol under one set of conditions, to three significant digits. A run without an answer counts as
+ * The results of one protocol under one set of conditions, to at least three significant digits. A run without an answer counts as
  * infinitely slow, so a wait may be Infinity. Every quantity is null if a run was unsafe.
  */
 export interface Row extends Conditions {
@@ -53,7 +54,7 @@ export function resultOf(protocol: string, conditions: Conditions, { runs, measu
     row: {
       protocol,
       ...conditions,
-      ...each(({ value }) => Number(orInfinity(value).toPrecision(3))),
+      ...each(({ value }) => threeDigits(orInfinity(value))),
       runs,
       unanswered,
       unsafe,

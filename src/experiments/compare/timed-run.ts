@@ -99,7 +99,8 @@ export class TimedRun {
     const { clients } = this.#conditions;
     const { messages, writes } = this.#traffic;
     const wait = this.#waits.length === clients ? Math.max(...this.#waits) : null;
-    return { wait, messages: messages / clients, writes: writes / clients, violation };
+    const commands = this.#entrant.isLog ? clients : 1;
+    return { wait, messages: messages / commands, writes: writes / commands, violation };
   }
 
   #begin(): void {
@@ -120,14 +121,11 @@ export class TimedRun {
   #onWarm(now: Time): void {
     const { hop, heartbeat, limit } = this.#times;
     const at = now + 4 * hop + this.#random.integer(0, heartbeat);
-    const spread = (this.#entrant.asks === "own replica" ? 4 : 0.5) * milliseconds(this.#conditions.delay);
     this.#isWarm = true;
     this.#agenda.until = at + limit;
     this.#agenda.add(at, () => this.#strike());
-    for (const client of nodes(this.#conditions.clients)) {
-      const lag = client === 0 ? 0 : this.#random.integer(0, Math.round(spread));
-      this.#agenda.add(at + lag, (time) => this.#clients.ask(time, client, this.#targetOf(client)));
-    }
+    for (const client of nodes(this.#conditions.clients))
+      this.#agenda.add(at, () => this.#clients.ask(at, client, this.#targetOf(client)));
   }
 
   #strike(): readonly Action<V>[] {

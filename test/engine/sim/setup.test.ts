@@ -87,6 +87,9 @@ describe("simulate rejects a protocol", () => {
     ).toThrowErrorMatchingInlineSnapshot(
       `[RangeError: puppet sets the timer "alarm" to run from 5 to 1; min and max must be whole microseconds with 0 <= min <= max.]`,
     );
+    expect(() => play({ schedule: [ask(0, 0, setTimer("alarm", 5 as never))] })).toThrow(
+      "Give it { min, max }",
+    );
   });
 });
 

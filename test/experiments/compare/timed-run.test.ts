@@ -95,3 +95,9 @@ test.each(protocolNames)("%s answers within five timeouts, whichever node crashe
     }
   expect(victims.size).toBe(5);
 });
+
+test("two clients of Fast Paxos collide as often as independent delays predict", () => {
+  // A fast quorum is 4 of 5, so a split of 3 to 2 collides: 20 of the 32 equally likely outcomes.
+  const waits = Array.from({ length: 200 }, (_, seed) => runOf("Fast Paxos", { clients: 2 }, seed).wait!);
+  expect(waits.filter((wait) => wait > 30_000).length / 200).toBeCloseTo(20 / 32, 1);
+});

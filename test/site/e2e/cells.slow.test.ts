@@ -107,3 +107,11 @@ it("in the browser kernel, loops of every shape still run as they were written",
     sum`;
   expect(await run(loops)).toBe("100");
 });
+
+it("the browser kernel compares protocols, and opens an unsafe run", async () => {
+  const call = 'await compare(["Raft", "PBFT"], { fault: "leader lies", runs: 3 })';
+  expect(await run(`import { compare } from "paxoslab"; const result = ${call}; result`)).toContain(
+    "unsafe in 3 of 3 runs",
+  );
+  expect(await run("result.open()")).toContain("both chosen");
+});

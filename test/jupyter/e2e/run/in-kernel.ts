@@ -32,6 +32,22 @@ export function inKernel(kernel: string): void {
       expect(await readFile(imports, "utf8")).toBe(before);
     });
 
+    it("draws the chart of a comparison that is the value of a cell", async () => {
+      const run = await paxoslab(
+        "run",
+        join(notebooks, "compare.ipynb"),
+        "--kernel",
+        kernel,
+        "--out",
+        folder,
+      );
+      expect(run).toMatchObject({ code: 0, stderr: "" });
+      const pages = (await outputsIn(join(folder, "compare.ipynb")))
+        .flat()
+        .map((output) => "data" in output && output.data["text/html"]);
+      expect(pages).toContainEqual(expect.stringContaining("unsafe in 3 of 3 runs"));
+    });
+
     it("exits with 1 at a failing cell, and prints its number, first line and traceback", async () => {
       const run = await paxoslab("run", fails, "--kernel", kernel, "--out", folder);
       expect(run.code).toBe(1);

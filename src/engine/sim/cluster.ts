@@ -1,6 +1,5 @@
 import {
   forServers,
-  liveInstances,
   RunTwins,
   formatData,
   type Context,
@@ -72,8 +71,6 @@ export interface ClusterOptions<V extends ProtocolTypes> {
   readonly environment: Environment<V>;
   readonly referee?: Referee<V> | undefined;
   readonly choose?: Context["choose"];
-  /** Runs a class on live instances, whose states must be read through `plainState`. */
-  readonly isLive?: boolean;
 }
 
 /** The state of a run at one moment, so that the run can later be reported as if it had ended there. */
@@ -110,8 +107,7 @@ export class SimulatedCluster<V extends ProtocolTypes> {
 
   constructor(options: ClusterOptions<V>) {
     const { names, clockRates, choose } = options;
-    const protocol = forServers(options.protocol, names.length);
-    const twins = options.isLive === true ? liveInstances : new RunTwins();
+    const [protocol, twins] = [forServers(options.protocol, names.length), new RunTwins()];
     this.#options = options;
     const keepsStates = (options.stepInvariants?.length ?? 0) > 0;
     this.hosts = names.map(

@@ -11,7 +11,6 @@ import {
   type ProtocolTypes,
   isKnownPure,
   RunTwins,
-  type Twins,
 } from "../../protocols/core/index.ts";
 
 /** The code that one node runs. */
@@ -26,7 +25,7 @@ export type NodeCode<V extends ProtocolTypes> = Pick<Protocol<V>, "initial" | "s
 export function isolated<V extends ProtocolTypes>(
   protocol: Protocol<V>,
   keepsStates = false,
-  twins: Twins = new RunTwins(),
+  twins = new RunTwins(),
 ): NodeCode<V> {
   return isKnownPure(protocol) ? protocol : new IsolatedNode(protocol, keepsStates, twins);
 }
@@ -38,7 +37,7 @@ export function isolated<V extends ProtocolTypes>(
 class IsolatedNode<V extends ProtocolTypes> implements NodeCode<V> {
   readonly #protocol: Protocol<V>;
   readonly #keepsStates: boolean;
-  readonly #twins: Twins;
+  readonly #twins: RunTwins;
   /**
    * The latest copies of the persisted value and of a sent message. The next copy shares its unchanged parts with the latest one,
    * which keeps traces and journals small.
@@ -46,7 +45,7 @@ class IsolatedNode<V extends ProtocolTypes> implements NodeCode<V> {
   #lastPersisted: unknown;
   #lastSent: unknown;
 
-  constructor(protocol: Protocol<V>, keepsStates: boolean, twins: Twins) {
+  constructor(protocol: Protocol<V>, keepsStates: boolean, twins: RunTwins) {
     this.#twins = twins;
     this.#keepsStates = keepsStates;
     this.#protocol = protocol;

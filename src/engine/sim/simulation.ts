@@ -1,5 +1,7 @@
 import {
+  forServers,
   isClass,
+  withLiveInstances,
   normalised,
   plainState,
   createRandom,
@@ -94,8 +96,9 @@ export class Simulation<V extends ProtocolTypes> implements Environment<V> {
       (fault, from, { to, message }) =>
         fault.from === from && fault.to === to && sameData(normalised(fault.message), message),
     );
+    const isLive = isClass(setup.protocol) && !readsEveryState(setup);
     this.#cluster = new SimulatedCluster({
-      protocol: setup.protocol,
+      protocol: isLive ? withLiveInstances(forServers(setup.protocol, this.#names.length)) : setup.protocol,
       names: this.#names,
       clockRates: setup.clockRates ?? [],
       properties: setup.properties ?? [],
@@ -106,7 +109,6 @@ export class Simulation<V extends ProtocolTypes> implements Environment<V> {
       onStep: setup.onStep,
       environment: this,
       referee: setup.referee,
-      isLive: isClass(setup.protocol) && !readsEveryState(setup),
       choose: (options) => (choices ??= createRandom(setup.seed, "choices")).pick(options),
     });
     this.#scheduleReader = new ScheduleReader(setup.schedule ?? [], this.#names.length);

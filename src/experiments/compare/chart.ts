@@ -71,12 +71,10 @@ export function comparisonChart(
   const setting = `${shared.map(([, words]) => words).join(", ")}; ${formatCount(runs, "run")} each.`;
   const isLines = points.length > 1 && x !== "fault";
   const { data, layout, xTitle } = isLines ? lines(request, results) : bars(request, results);
-  const note = [setting, ...(isLines ? ["Error bars are 95% confidence intervals."] : []), ...notes].join(
-    " ",
-  );
+  const note = [setting, ...notes].join(" ");
   const values = (row: Row): string[] =>
-    plot.flatMap((name) => (labelOf(row, name) === "" ? [] : `${titles[name]} ${labelOf(row, name)}`));
-  const noteLines = wrapText(note, 12, 380);
+    plot.flatMap((name) => (row[name] === null ? [] : `${titles[name]} ${labelOf(row, name) || "infinite"}`));
+  const noteLines = wrapText(isLines ? `${note} Error bars are 95% confidence intervals.` : note, 12, 380);
   const { l: left, b: bottom } = layout.margin as { readonly l: number; readonly b: number };
   const room = 16 * noteLines.length;
   const footnote = {

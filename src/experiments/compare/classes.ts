@@ -8,7 +8,7 @@ import {
 import { isBallot, kindOf, formatValue } from "../../figures/index.ts";
 import { pbftFigure, readPbft } from "../../figures/sheet/index.ts";
 import {
-  liveInstances,
+  withLiveInstances,
   milliseconds,
   protocolOf,
   type Ballot,
@@ -32,12 +32,8 @@ export function classEntrant(Given: ProtocolClass, conditions: Conditions, hasTi
   const { name } = Given;
   const { nodes: n } = conditions;
   const pure = protocolOf(hasTimeout ? withTimeout(Given, conditions) : Given, n) as unknown as Protocol<V>;
-  const running = (picture?: Partial<Picture<V>>): Protocol<V> => ({
-    name,
-    initial: (self) => pure.initial(self),
-    step: (state, input, context) => pure.step(state, input, { ...context, twins: liveInstances }),
-    ...(picture && { phrases: { picture: picture as Picture<V> } }),
-  });
+  const running = (picture?: Partial<Picture<V>>): Protocol<V> =>
+    withLiveInstances({ ...pure, ...(picture && { phrases: { picture: picture as Picture<V> } }) });
   const has = (handler: string): boolean => handler in Given.prototype;
   if (has("onCommand"))
     return logEntrant(running({ logSheet: listedLogSheet(n) }), n, has("onStart"), has("onTimeout"));

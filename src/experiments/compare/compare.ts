@@ -117,7 +117,7 @@ function cellsOf(
   const [log, single] = [true, false].map((isLog) => cells.find(({ entrant }) => entrant.isLog === isLog));
   if (log && single && points.some(({ clients }) => clients > 1))
     throw new RangeError(
-      `${log.name} executes the command of every client, but ${single.name} decides only one value. Compare them with one client, or in separate calls.`,
+      `${log.name} executes the command of every client, but ${single.name} decides only one value. Their numbers are comparable only with one client.`,
     );
   return cells;
 }
@@ -137,7 +137,11 @@ function notesOn(
     ...(singles.length > 0 && cells.some(({ entrant }) => entrant.isLog)
       ? [`Only one value is decided by ${formatList(singles)}.`]
       : []),
-    ...(points.some(({ clients }) => clients > 1) ? ["A run's wait is that of its slowest client."] : []),
+    ...(points.some(({ clients }) => clients > 1)
+      ? [
+          `A run's wait is that of its slowest client${cells[0]!.entrant.isLog ? "" : ", and all clients together count as one command"}.`,
+        ]
+      : []),
     ...(classes.length > 0 && !hasTimeout ? ["A class keeps its own timeouts."] : []),
     ...(rows.some(({ unanswered }) => unanswered > 0)
       ? [`A run without an answer after ${Number(limit.toPrecision(2))} s counts as infinitely slow.`]

@@ -9,7 +9,7 @@ import { classOf, fieldOf, isObject, isPlainObject, maxDepth, type Fields } from
  * @param earlier an immutable earlier copy, with which the result shares all unchanged parts.
  */
 export function copyOf<T>(data: T, earlier?: unknown): T {
-  return unlessCircular(copy, data, earlier) as T;
+  return isObject(data) || data === 0 ? (unlessCircular(copy, data, earlier) as T) : data;
 }
 
 /**

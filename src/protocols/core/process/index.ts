@@ -1,5 +1,5 @@
 /** A protocol as a class: the base class, the pure step that is derived from it, and the twin with which that step must agree. */
-export { liveInstances, plainState } from "./live.ts";
+export { plainState, withLiveInstances } from "./live.ts";
 export { MergedOrders } from "./merged-orders.ts";
 export { Process } from "./process.ts";
 export type { Program } from "./program.ts";

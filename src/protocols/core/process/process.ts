@@ -92,8 +92,12 @@ export abstract class Process<P, Decision = unknown> {
     kind: Kind,
     ...fields: FieldsOf<Self, Kind>
   ): void;
-  broadcast(kind: never, ...fields: never): void {
-    for (let to = 0; to < this.n; to++) this.send(to, kind, ...(fields as [never]));
+  broadcast(kind: never, ...fields: [never]): void {
+    // Unless a subclass has to see each message, the receivers share one copy.
+    const shared = this.send === Process.prototype.send ? messageOf(kind, fields[0]) : undefined;
+    for (let to = 0, { n } = this; to < n; to++)
+      if (shared === undefined) this.send(to, kind, ...fields);
+      else this.#around.effects.push({ kind: "send", to, message: shared });
   }
 
   /** Announces a result, such as a chosen value. */

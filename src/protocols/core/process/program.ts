@@ -187,11 +187,14 @@ export class Instance implements Surroundings, Conversion {
         `${Class.name} has no method ${method} for the ${input.kind} ${formatValue(given)}.`,
       );
     const fields: Fields = {};
+    let hasNotes = false;
     for (const name in given as Fields) {
       const value = (given as Fields)[name];
-      if (name !== "kind" && value !== undefined) fields[name] = copyOf(value);
+      if (name === "kind" || value === undefined) continue;
+      fields[name] = copyOf(value);
+      hasNotes ||= name === typesKey;
     }
-    if (typesKey in fields) {
+    if (hasNotes) {
       const { [typesKey]: notes, ...stored } = fields;
       delete fields[typesKey];
       restore(fields, { ...stored, [typesKey]: notes }, this);

@@ -6,9 +6,9 @@
  * the pure result, so that it replays the search's scripts. The second opinion goes on with the twin's, so that the properties
  * judge the program as it was written.
  */
-import type { Context, Input, ProtocolTypes, Transition } from "../protocol.ts";
+import { copyOf, sameData } from "../data/index.ts";
+import type { Chooser, Context, Input, ProtocolTypes, Transition } from "../protocol.ts";
 import { beyondData } from "./beyond-data.ts";
-import { Choices } from "./choices.ts";
 import { differenceOf, type Outcome } from "./difference.ts";
 import type { Fields } from "./notes.ts";
 import type { Instance, Program } from "./program.ts";
@@ -128,5 +128,47 @@ function attempt(step: () => Outcome): Outcome {
     return step();
   } catch (error) {
     return { error };
+  }
+}
+
+/** Makes a twin choose what the pure step has chosen. */
+class Choices {
+  readonly #context: Context;
+  readonly #chosen: unknown[] = [];
+  /** The options of each call of `choose` in the latest run of the step. */
+  offered: unknown[] = [];
+
+  constructor({ self, now, choose }: Context) {
+    this.#context = { self, now, choose };
+  }
+
+  recording(): Context {
+    return this.#with((options) => {
+      const option = this.#context.choose!(options);
+      this.#chosen.push(copyOf(option));
+      return option;
+    });
+  }
+
+  repeating(): Context {
+    return this.#with((options) => {
+      const chosen = this.#chosen[this.offered.length - 1];
+      return options[
+        Math.max(
+          0,
+          options.findIndex((option) => sameData(option, chosen)),
+        )
+      ]!;
+    });
+  }
+
+  #with(pick: Chooser): Context {
+    this.offered = [];
+    if (this.#context.choose === undefined) return this.#context;
+    const choose: Chooser = (options) => {
+      this.offered.push(copyOf(options));
+      return pick(options);
+    };
+    return { self: this.#context.self, now: this.#context.now, choose };
   }
 }

@@ -28,7 +28,7 @@ export type Reply<P> = "reply" extends keyof Handlers<P>
 
 /** The arguments that follow the kind of a message: its fields, unless its handler takes none. */
 export type FieldsOf<P, Kind extends keyof Handlers<P>> = unknown extends Handlers<P>[Kind]
-  ? []
+  ? [fields?: undefined]
   : [fields: Handlers<P>[Kind]];
 
 /** The kinds whose handlers take no fields, and so can handle a timer. */

@@ -134,7 +134,8 @@ test("a subclass adds messages and timers, which are typed like its base's", () 
       this.send(0, "ping", { count: 1 });
       this.setTimer("retry", { min: 1, max: 1 });
     }
-    onNack(_: { reason: "busy" }) {
+    onNack({ reason }: { reason: "busy" }) {
+      this.decide(reason);
       // @ts-expect-error The field has another type.
       this.send(0, "nack", { reason: "idle" });
       // @ts-expect-error A timer has no fields.
@@ -148,6 +149,34 @@ test("a subclass adds messages and timers, which are typed like its base's", () 
     { message: { kind: "ping" } },
     { timer: "retry" },
   ]);
+});
+
+test("a subclass that overrides broadcast or send chooses the receivers", () => {
+  class Base extends Process<Base> {
+    onGo() {
+      this.broadcast("ping", { count: 1 });
+    }
+    onPing({ count }: { count: number }) {
+      this.decide(count);
+    }
+  }
+  /* oxlint-disable typescript/no-explicit-any -- as the manual writes it */
+  class Thrifty extends Base {
+    override broadcast(kind: any, fields?: any) {
+      this.send(1, kind, fields);
+    }
+  }
+  class Shy extends Base {
+    override send(to: number, kind: any, fields?: any) {
+      if (to === 1) super.send(to, kind, fields);
+    }
+  }
+  /* oxlint-enable typescript/no-explicit-any */
+  for (const Class of [Thrifty, Shy] as (typeof Base)[]) {
+    const { initial, step } = protocolOf(Class, 3);
+    const { effects } = step(initial(0), { kind: "timer", timer: "go" }, { self: 0, now: 0 });
+    expect(effects).toEqual([{ kind: "send", to: 1, message: { kind: "ping", count: 1 } }]);
+  }
 });
 
 test("a state shows nested collections as sorted arrays, and so does its type", () => {

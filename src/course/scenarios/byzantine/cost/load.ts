@@ -4,9 +4,10 @@ import {
   milliseconds,
   seconds,
   type Duration,
+  type ProtocolTypes,
 } from "../../../../protocols/core/index.ts";
 import { distributionOf, type Distribution } from "../../../../engine/monitoring/index.ts";
-import { costs, type TraceEvent } from "../../../../engine/sim/index.ts";
+import { costs, type TraceEvent, type WorkModel } from "../../../../engine/sim/index.ts";
 import { remoteTarget } from "../../comparison/clients.ts";
 import { runWithClients } from "../../comparison/run.ts";
 import {
@@ -16,6 +17,7 @@ import {
   replicasFor,
   type LogName,
   type LogOptions,
+  type LogSystem,
 } from "../../comparison/systems.ts";
 import { numbersBelow } from "../../scenario.ts";
 import { reliableNetwork } from "../../schedule.ts";
@@ -71,31 +73,47 @@ const timingFor = (name: LogName) =>
     ? { heartbeat: seconds(20), patience: seconds(2), spread: 0, retry: seconds(2) }
     : { ...commonTiming, retry: seconds(2) };
 
-/** Measures the maximum throughput. The clients' machine does its work in no time, so it is never the bottleneck. */
+/** The clients' machine does its work in no time, so it is never the bottleneck. */
+function workModel(
+  system: LogSystem,
+  meter: SignatureMeter,
+  { signatures, handle, send }: LoadOptions,
+): WorkModel<ProtocolTypes> {
+  const plainWork = costs({ handle, send, persist: 0 });
+  let before = meter.count;
+  return (input, effects) => {
+    const { made, checked } = meter.count;
+    const signing = signatures.sign * (made - before.made) + signatures.check * (checked - before.checked);
+    before = meter.count;
+    if (meter.last === system.replicas) return 0;
+    // Without a proxy, a replica's answer is a decision, which takes as long as a message.
+    const answers = effects.filter((effect) => effect.kind === "decide" && system.answerIn(effect.decision));
+    return plainWork(input, effects) + signing + send * answers.length;
+  };
+}
+
+/** Measures the maximum throughput. */
 export function measureLoad(
   name: LogName,
   given: Pick<LoadOptions, "f" | "seed"> & Partial<LoadOptions>,
 ): Load {
-  const { f, seed, clients, signatures, handle, send, latency, jitter, warmUp, length, ...variant } = {
-    ...loadDefaults,
-    ...given,
-  };
+  const options = { ...loadDefaults, ...given };
+  const { f, seed, clients, latency, jitter, warmUp, length } = options;
   const [replicas, meter, random] = [
     replicasFor(name, f),
     new SignatureMeter(),
     createRandom(seed, "clients"),
   ];
   const system = logSystem(name, {
+    ...options,
     replicas,
     timing: timingFor(name),
     authentication: meter.authentication,
-    ...variant,
   });
-  const [target, plainWork] = [remoteTarget(system), costs({ handle, send, persist: 0 })];
   // Start measuring at a random time. Answers arrive in bursts, one per block, so a fixed start would bias all seeds alike.
   const from = opening + warmUp + createRandom(seed).integer(0, milliseconds(20));
   const busy = new Map<number, Duration>();
-  let [messages, before] = [0, meter.count];
+  let messages = 0;
   function observer(event: TraceEvent): void {
     if (event.at < from) return;
     if (event.kind === "send") messages++;
@@ -110,22 +128,11 @@ export function measureLoad(
     {
       seed,
       network: reliableNetwork({ kind: "uniform", min: latency, max: latency + jitter }, "fifo"),
-      work(input, effects) {
-        const { made, checked } = meter.count;
-        const signing =
-          signatures.sign * (made - before.made) + signatures.check * (checked - before.checked);
-        before = meter.count;
-        // Without a proxy, a replica's answer is a decision, which takes as long as a message.
-        const answered =
-          target === "leader"
-            ? effects.filter((effect) => effect.kind === "decide" && system.answerIn(effect.decision))
-            : [];
-        return meter.last === replicas ? 0 : plainWork(input, effects) + signing + send * answered.length;
-      },
+      work: workModel(system, meter, options),
       story: (all) =>
         numbersBelow(clients).map((client) => ({
           at: opening + Math.floor((4 * latency * client) / clients),
-          actions: (at) => all.ask(at, client, target),
+          actions: (at) => all.ask(at, client, remoteTarget(system)),
         })),
       clientOptions: {
         link: () => latency + random.integer(0, jitter),

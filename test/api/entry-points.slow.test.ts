@@ -30,8 +30,8 @@ describe("entry points", () => {
     expect(present.map(([name]) => name).toSorted()).toEqual(declared.map(([name]) => name).toSorted());
   });
 
-  it("paxoslab repeats core, properties and sim", () => {
-    const parts = ["core", "properties", "sim"].flatMap((part) => listed.get(`paxoslab/${part}`)!);
+  it("paxoslab repeats compare, core, properties and sim", () => {
+    const parts = ["compare", "core", "properties", "sim"].flatMap((part) => listed.get(`paxoslab/${part}`)!);
     expect(listed.get("paxoslab")).toEqual(parts);
   });
 

@@ -42,13 +42,14 @@ export const parts: Readonly<Record<string, Part>> = {
       "repair",
       "induction",
       "trial",
+      "scenes",
     ],
     pure: true,
   },
   experiments: {
     uses: ["course"],
-    folders: ["charts", "compare", "commands"],
-    pure: ["sweeps", "statistics", "catalogue", "charts", "compare"],
+    folders: ["charts", "compare", "scenes", "commands"],
+    pure: ["sweeps", "statistics", "catalogue", "charts", "compare", "scenes"],
   },
   judge: {
     uses: ["course"],

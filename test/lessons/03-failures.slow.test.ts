@@ -1,4 +1,6 @@
+import { whoSent } from "paxoslab/sim";
 import { expect, test } from "vitest";
+import { powerCut, restartedProposer, strangeEvening } from "../../src/course/scenarios/index.ts";
 import { decides, safe } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
 import { editedTo } from "./support/settings.ts";
@@ -16,7 +18,7 @@ test("the sheet marks the vote that Kurla casts after forgetting its promise", a
 });
 
 test("a forgotten vote and a reused ballot each let two values be chosen", async () => {
-  const chosen = await read(({ amnesia, reused, chosenIn }) =>
+  const chosen = await read(({ amnesia, reused }, { chosenIn }) =>
     [amnesia, reused].map(({ trace }) => chosenIn(trace).map(({ value }) => value)),
   );
   expect(chosen).toEqual([
@@ -26,7 +28,7 @@ test("a forgotten vote and a reused ballot each let two values be chosen", async
 });
 
 test("Kurla has not voted when it crashes, and its forgotten promise lets two values be chosen", async () => {
-  const { events, chosen, voters } = await read(({ forgotten, chosenIn }, { whoSent }) => ({
+  const { events, chosen, voters } = await read(({ forgotten }, { chosenIn, whoSent }) => ({
     events: forgotten.trace.events,
     chosen: chosenIn(forgotten.trace).map(({ value }) => value),
     voters: ["drains", "pumps"].map((value) =>
@@ -49,18 +51,11 @@ test("Kurla has not voted when it crashes, and its forgotten promise lets two va
   expect(correctChoice("ask-votes-enough")).toBe("Yes, because it may now vote against its old promise.");
 });
 
-test("a proposer may send accept and then crash before its own vote is written", async () => {
-  const { violation, senders, voters } = await read(({ restartedProposer }, { whoSent }) => {
-    const run = restartedProposer();
-    const firstBallot = { ballot: { round: 1, node: 0 } };
-    return {
-      violation: run.violation,
-      senders: whoSent(run.trace, { kind: "accept", ...firstBallot }),
-      voters: whoSent(run.trace, { kind: "accepted", ...firstBallot }),
-    };
-  });
-  expect(senders).toEqual(["Bandra"]);
-  expect(voters).not.toContain("Bandra");
+test("a proposer may send accept and then crash before its own vote is written", () => {
+  const { trace, violation } = restartedProposer();
+  const ballot = { round: 1, node: 0 };
+  expect(whoSent(trace, { kind: "accept", ballot })).toEqual(["Bandra"]);
+  expect(whoSent(trace, { kind: "accepted", ballot })).not.toContain("Bandra");
   expect(violation).toBeNull();
 });
 
@@ -76,19 +71,17 @@ test("the forgetful acceptor seldom fails after a short outage, and never after 
   expect(forgetful![2]).toBe(0);
 });
 
-test("a power cut is harmless unless the disk goes back to a time before the promise", async () => {
-  const isSafe = await read(({ powerCut }) =>
-    (["kept", "lost"] as const).map((disk) => powerCut({ disk }).violation === null),
-  );
+test("a power cut is harmless unless the disk goes back to a time before the promise", () => {
+  const isSafe = (["kept", "lost"] as const).map((disk) => powerCut({ disk }).violation === null);
   expect(isSafe).toEqual([true, false]);
   expect(correctChoice("ask-which-incident")).toBe(
     "One node's disk is restored from a backup that is a minute old.",
   );
 });
 
-test("in the riddle, Kurla is the only acceptor that votes for both values", async () => {
-  const [drains, pumps] = await read(({ strangeEvening }, { whoSent }) =>
-    ["drains", "pumps"].map((value) => whoSent(strangeEvening().trace, { kind: "accepted", value })),
+test("in the riddle, Kurla is the only acceptor that votes for both values", () => {
+  const [drains, pumps] = ["drains", "pumps"].map((value) =>
+    whoSent(strangeEvening().trace, { kind: "accepted", value }),
   );
   const both = drains!.filter((node) => pumps!.includes(node));
   expect(both).toHaveLength(1);

@@ -10,6 +10,14 @@ describe.each(written)("outside the lab, lesson $slug", ({ notebook }) => {
     expect(unnamed.map(({ id }) => id)).toEqual([]);
   });
 
+  it("calls scenes only from folded cells of at most three lines", () => {
+    const callers = notebook.cells.filter(
+      ({ cell_type: type, source }) => type === "code" && /\bscenes\.\w+\(/.test(source),
+    );
+    const misplaced = callers.filter((cell) => !isFolded(cell) || cell.source.split("\n").length > 3);
+    expect(misplaced.map(({ id }) => id)).toEqual([]);
+  });
+
   it("does not tell a reader on GitHub to use a control that is not there", () => {
     const texts = notebook.cells.flatMap((cell) =>
       cell.cell_type === "code"

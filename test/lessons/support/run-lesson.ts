@@ -2,6 +2,8 @@ import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { deserialize } from "node:v8";
 import type { meanOf } from "paxoslab/experiments";
+import type { voteSheet } from "paxoslab/figures";
+import type { chosenIn } from "paxoslab/scenarios";
 import type { whoCrashed, whoDecided, whoSent } from "paxoslab/sim";
 import { afterAll, beforeAll } from "vitest";
 import {
@@ -26,7 +28,9 @@ import { cellsWith, expectWholeRange, type Setting } from "./settings.ts";
 
 /** Functions that many claims need, whether or not the lesson imports them. */
 interface Helpers {
+  readonly chosenIn: typeof chosenIn;
   readonly meanOf: typeof meanOf;
+  readonly voteSheet: typeof voteSheet;
   readonly whoCrashed: typeof whoCrashed;
   readonly whoDecided: typeof whoDecided;
   readonly whoSent: typeof whoSent;
@@ -147,6 +151,8 @@ async function runToEnd(lesson: Notebook, kernel: Kernel): Promise<Notebook> {
 const helpers = `{
   ...(await import("paxoslab/sim")),
   ...(await import("paxoslab/experiments")),
+  chosenIn: (await import("paxoslab/scenarios")).chosenIn,
+  voteSheet: (await import("paxoslab/figures")).voteSheet,
   load: (specifier) => import(specifier),
 }`;
 

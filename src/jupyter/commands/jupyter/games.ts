@@ -12,7 +12,7 @@ export function withStandaloneGames(lesson: Notebook): Notebook {
     const isLevel = bundles.some((data) => levelIn(data["text/html"]) !== null);
     const source = isGame || isLevel ? withDeclarations(cell.source, above) : cell.source;
     above.push(cell.source);
-    return { ...cell, source: isGame ? outOfView(source) : source };
+    return { ...cell, source: isGame && !callsScene(source) ? outOfView(source) : source };
   });
   return { ...lesson, cells };
 }
@@ -36,6 +36,9 @@ function withDeclarations(source: string, above: readonly string[]): string {
     (head) => head + added.map((code) => `${code}\n`).join(""),
   );
 }
+
+/** A scene keeps its answers in the package. */
+const callsScene = (source: string): boolean => /\bscenes\.\w+\(/.test(source);
 
 /** VS Code ignores `source_hidden`, but does not wrap lines, so the code goes on one line that starts beyond the window's edge. */
 function outOfView(source: string): string {

@@ -12,6 +12,7 @@ const modules: Readonly<Record<string, () => Promise<object>>> = {
   "paxoslab/check": async () => import("../../../api/check.ts"),
   "paxoslab/scenarios": async () => import("../../../api/scenarios.ts"),
   "paxoslab/figures": async () => import("../../../api/figures.ts"),
+  "paxoslab/lessons": async () => import("../../../api/lessons.ts"),
   "paxoslab/levels": async () => import("../../../api/levels.ts"),
   "paxoslab/player": async () => import("../../../api/player.ts"),
   "paxoslab/verify": async () => import("../../../api/verify.ts"),

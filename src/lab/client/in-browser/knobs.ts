@@ -70,6 +70,9 @@ class CellRunner {
   }
 }
 
+// The lessons' scenes do not import `paxoslab/figures`, and find the replacement here: see course/scenes/output.ts.
+Reflect.set(globalThis, Symbol.for("paxoslab.spaceTime"), changeableSpaceTime);
+
 const runner = new CellRunner(async (specifier) => {
   const module = await quickModule(specifier);
   return specifier === "paxoslab/figures" ? { ...module, spaceTime: changeableSpaceTime } : module;

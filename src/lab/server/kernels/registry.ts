@@ -17,7 +17,8 @@ const spareDelayMs = 10_000;
 
 /** Preloads the modules that nearly every lesson imports. Failures are ignored, since other notebooks may not need them. */
 const loadCourse = `await Promise.allSettled([
-  import("paxoslab/core"), import("paxoslab/figures"), import("paxoslab/player"), import("paxoslab/scenarios"),
+  import("paxoslab/core"), import("paxoslab/figures"), import("paxoslab/lessons"), import("paxoslab/player"),
+  import("paxoslab/scenarios"),
 ]);`;
 
 export interface RegistryOptions {

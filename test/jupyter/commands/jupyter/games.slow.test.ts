@@ -44,7 +44,7 @@ describe("in a copy for Jupyter, a cell whose output asks to be run", () => {
 
   test("shows none of a game's answers in the first 300 columns", () => {
     const games = invitations.filter(({ cell }) => cell.source.includes("right:"));
-    expect(games.map(({ id }) => id)).toContain("by-hand-witness");
+    expect(games).not.toHaveLength(0);
     for (const { id, cell } of games)
       expect(cell.source.replaceAll(/^(.{0,300}).*/gm, "$1").trim(), id).toMatch(
         /^\/\/ .*\n\/\* [^*]* \*\/$/,

@@ -96,4 +96,19 @@ describeLab("interactive controls in a lesson", (visit) => {
       .waitFor();
     await lesson.output("kernel-only").getByText("true false").waitFor();
   });
+
+  test("a message can also be dropped in a diagram that a lesson's scene draws", async () => {
+    await lesson.type(
+      "kernel-only",
+      'import * as scenes from "paxoslab/lessons"; scenes.writesOfOneBallot();',
+    );
+    await lesson.run("kernel-only");
+    await lesson.cell("kernel-only").getByRole("application").focus();
+    await lesson.press("ArrowRight", "Enter");
+    await lesson
+      .cell("kernel-only")
+      .getByText("“prepare 1:0” from Bandra to Kurla is lost.")
+      .first()
+      .waitFor();
+  });
 });

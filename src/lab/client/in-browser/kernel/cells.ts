@@ -8,7 +8,9 @@ const send = (message: FromWorker): void => postMessage(message);
 const cells = new CellProcess(new Modules(courseModule, solutionText).import, send);
 
 // Almost every lesson imports these, so they load while the reader is still reading. A cell's own import reports any error.
-void Promise.allSettled(["paxoslab/figures", "paxoslab/player", "paxoslab/scenarios"].map(courseModule));
+void Promise.allSettled(
+  ["paxoslab/figures", "paxoslab/lessons", "paxoslab/player", "paxoslab/scenarios"].map(courseModule),
+);
 
 export const receive = (cell: CellText): void =>
   void cells.run(cell).then((outcome) => send({ kind: "done", cellId: cell.id, outcome }));

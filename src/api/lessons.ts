@@ -3,11 +3,16 @@
 // Used by the course
 export {
   brokenRuleRiddle,
+  checkRetryRule,
+  duellingProposers,
   forgottenPromise,
   forgottenVote,
+  mondayGame,
   restartedProposerGame,
   reusedBallot,
   showLevel,
   slowDiskGame,
+  tuesdayGame,
+  valencyProof,
   writesOfOneBallot,
 } from "../course/scenes/index.ts";

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { chosenIn, deliver, inFlight, refusalsIn, startDuel, wait } from "../../src/course/games/duel-run.ts";
 import { duel as duelGame } from "../../src/course/games/duel.ts";
 import { positionsAlong, reachableFrom } from "../../src/course/games/game.ts";
+import { runDuel } from "../../src/course/scenes/04-duels/duel.ts";
 import { createRandom, milliseconds as ms } from "../../src/protocols/core/index.ts";
 import { fixedBackoff } from "../../src/protocols/single-decree/index.ts";
 import { decides, inAll } from "./support/goals.ts";
@@ -15,21 +16,17 @@ const { read, rerun, textOf, choicesOf, correctChoice } = await runLesson(
 );
 
 test("Bhandup's first replies are those that the text reads off the diagram", async () => {
-  const replies = await read(({ duel, formatBallot }) =>
-    duel.trace.events.flatMap((event) =>
-      event.kind === "send" && event.node === 2
-        ? `${event.message.kind} ${formatBallot(event.message.ballot)}`
-        : [],
-    ),
+  const replies = (await read(({ duel }) => duel.trace.events)).flatMap((event) =>
+    event.kind === "send" && event.node === 2
+      ? `${event.message.kind} ${formatBallot(event.message.ballot)}`
+      : [],
   );
   expect(replies.slice(0, 5)).toEqual(["promise 1:0", "promise 1:1", "nack 1:0", "promise 2:0", "nack 1:1"]);
   expect(textOf("livelock")).toMentionInOrder("1:0", "1:1", "2:0");
 });
 
-test("the duel in the diagram decides nothing in two seconds, whereas a wait of 25 ms ends it", async () => {
-  const decided = await read(({ runDuel, milliseconds }) =>
-    [4, 25].map((wait) => runDuel(milliseconds(wait), milliseconds(2000)).decisions[0]?.decision.value),
-  );
+test("the duel in the diagram decides nothing in two seconds, whereas a wait of 25 ms ends it", () => {
+  const decided = [4, 25].map((wait) => runDuel(ms(wait), ms(2000)).decisions[0]?.decision.value);
   expect(decided).toEqual([undefined, "pumps"]);
   expect(textOf("how-long")).toMention(25);
 });
@@ -62,9 +59,8 @@ test("an adversary that holds each accept until the rival's timer fires outwaits
 });
 
 test("the check of the untouched rule draws the checker's cycle as a pile, in which both are refused and nothing is lost", async () => {
-  const { sheet, kinds, refused } = await read(({ stuckDays, withMorePasses, voteSheet }) => {
-    const { day, result } = stuckDays[0]!;
-    const trace = withMorePasses(day, result.counterexample!);
+  const { sheet, kinds, refused } = await read(({ endlessDuel }, { voteSheet }) => {
+    const trace = endlessDuel!;
     return {
       sheet: voteSheet(trace).text,
       kinds: trace.events.map(({ kind }) => kind),

@@ -1,5 +1,7 @@
 import type * as MultiPaxos from "paxoslab/protocols/multi-paxos";
-import { openFund, pay } from "paxoslab/scenarios";
+import { executedBy, forgetsSessions, openFund, pay } from "../../src/course/scenarios/index.ts";
+import { trustsOwnEntries } from "../../src/course/scenes/05-multi-paxos/games.ts";
+import { paydayRun } from "../../src/course/scenes/05-multi-paxos/payday.ts";
 import { keepBook } from "../support/fixtures/scenarios/multi-paxos/ward-log.ts";
 import { expect, test } from "vitest";
 import type { Goal } from "./support/goals.ts";
@@ -96,28 +98,27 @@ test("a later leader that hears only Bandra's votes must propose them", async ()
 });
 
 test("Dadar's first heartbeat to Bandra announces slot 7, and all five logs end alike", async () => {
-  const { announced, logs } = await read(({ payday, executedBy, nodes }) => ({
+  const { announced, decisions } = await read(({ payday }) => ({
     announced: payday.trace.events.flatMap((event) =>
       event.kind === "deliver" && event.node === 0 && event.message.kind === "heartbeat"
         ? event.message.chosenBelow
         : [],
     )[0],
-    logs: nodes(5).map((node) =>
-      executedBy(node, payday)
-        .map(({ holds }) => holds)
-        .join(", "),
-    ),
+    decisions: payday.decisions,
   }));
+  const logs = [0, 1, 2, 3, 4].map((node) =>
+    executedBy(node, { decisions })
+      .map(({ holds }) => holds)
+      .join(", "),
+  );
   expect(announced).toBe(7);
   expect(new Set(logs)).toEqual(
     new Set(["open 500, pay 120, pay 80, no-op, pay 150, pay 150, pay 90, pay 60, pay 200"]),
   );
 });
 
-test("the wrong choice of the second game and the switch of the table break log agreement and at-most-once execution", async () => {
-  const broken = await read(({ runWith, trustsOwnEntries, forgetsSessions }) =>
-    [{}, trustsOwnEntries, forgetsSessions].map((rules) => runWith(rules).violation?.property),
-  );
+test("the wrong choice of the second game and the switch of the table break log agreement and at-most-once execution", () => {
+  const broken = [{}, trustsOwnEntries, forgetsSessions].map((rules) => paydayRun(rules).violation?.property);
   expect(broken).toEqual([undefined, "log agreement", "commands are executed at most once"]);
 });
 

@@ -5,4 +5,15 @@ export { duellingProposers } from "./04-duels/duel.ts";
 export { mondayGame, tuesdayGame } from "./04-duels/games.ts";
 export { checkRetryRule } from "./04-duels/retry-check.ts";
 export { valencyProof } from "./04-duels/valency-proof.ts";
+export {
+  appliedSlots,
+  firstPayment,
+  healedLog,
+  logAtElection,
+  preparedLog,
+  slotAfterTakeover,
+} from "./05-multi-paxos/figures.ts";
+export { catchUpGame, takeoverGame } from "./05-multi-paxos/games.ts";
+export { testOwnLog } from "./05-multi-paxos/own-log.ts";
+export { rivalOffices } from "./05-multi-paxos/rival-offices.ts";
 export { showLevel } from "./level.ts";

@@ -1,5 +1,7 @@
 import { milliseconds, nodes } from "paxoslab/core";
 import { fastPaxos, fastPaxosQuorums, type FastPaxos } from "paxoslab/protocols/fast-paxos";
+import { contention, nearAndFar } from "../../src/course/scenarios/index.ts";
+import { uncheckedSizes } from "../../src/protocols/fast-paxos/index.ts";
 import { smallestFastQuorum } from "../../src/protocols/fast-paxos/quorums.ts";
 import { crash, steadyNetwork } from "paxoslab/scenarios";
 import { at, simulate } from "paxoslab/sim";
@@ -64,13 +66,11 @@ test("with fast quorums of three, a Mayor who follows the most votes overturns t
   expect(overturned).toMatch(/chosen pumps.*chosen drains/s);
 });
 
-test("the same three reports leave two candidates under majorities, and one if a value needs four votes", async () => {
-  const candidates = await read(({ uncheckedSizes, nodes }) => {
-    const voters = Object.entries({ drains: [0, 1], pumps: [2] });
-    return [3, 4].map((fast) => {
-      const quorums = uncheckedSizes(nodes(5), { phase1: 3, classic: 3, fast });
-      return voters.flatMap(([value, heard]) => (quorums.isFastQuorum([...heard, 3, 4]) ? value : []));
-    });
+test("the same three reports leave two candidates under majorities, and one if a value needs four votes", () => {
+  const voters = Object.entries({ drains: [0, 1], pumps: [2] });
+  const candidates = [3, 4].map((fast) => {
+    const quorums = uncheckedSizes(nodes(5), { phase1: 3, classic: 3, fast });
+    return voters.flatMap(([value, heard]) => (quorums.isFastQuorum([...heard, 3, 4]) ? value : []));
   });
   expect(candidates).toEqual([["drains", "pumps"], ["drains"]]);
   expect(correctChoice("ask-split-reports")).toBe("Neither, because each may already be chosen.");
@@ -146,11 +146,11 @@ test("uncoordinated recovery can be added to the experiment", async () => {
   expect(output).toContain("time to decide (ms), uncoordinated");
 });
 
-test("uncoordinated recovery settles a collision after three delays", async () => {
-  const delays = await read(
-    ({ contention, nearAndFar }) =>
-      contention.run({ between: nearAndFar(8_000, 10_000), recovery: "uncoordinated" }).summary.delays,
-  );
+test("uncoordinated recovery settles a collision after three delays", () => {
+  const { delays } = contention.run({
+    between: nearAndFar(8_000, 10_000),
+    recovery: "uncoordinated",
+  }).summary;
   expect(textOf("uncoordinated")).toMentionInOrder(delays, 4);
 });
 

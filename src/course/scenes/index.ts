@@ -16,4 +16,13 @@ export {
 export { catchUpGame, takeoverGame } from "./05-multi-paxos/games.ts";
 export { testOwnLog } from "./05-multi-paxos/own-log.ts";
 export { rivalOffices } from "./05-multi-paxos/rival-offices.ts";
+export {
+  classicAndFastRound,
+  collision,
+  mixedRound,
+  mostVotesRecovery,
+  reportedVotes,
+  threeQuorums,
+} from "./08-fast-paxos/figures.ts";
+export { recoveryGame, secondValueGame } from "./08-fast-paxos/games.ts";
 export { showLevel } from "./level.ts";

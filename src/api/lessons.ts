@@ -3,9 +3,11 @@
 // Used by the course
 export {
   appliedSlots,
+  bribedAcceptorGame,
   brokenRuleRiddle,
   catchUpGame,
   checkRetryRule,
+  checkViewChange,
   classicAndFastRound,
   collision,
   duellingProposers,
@@ -17,6 +19,7 @@ export {
   mixedRound,
   mondayGame,
   mostVotesRecovery,
+  pbftSheets,
   preparedLog,
   recoveryGame,
   reportedVotes,
@@ -32,5 +35,6 @@ export {
   threeQuorums,
   tuesdayGame,
   valencyProof,
+  viewChangeAndPhases,
   writesOfOneBallot,
 } from "../course/scenes/index.ts";

@@ -25,4 +25,7 @@ export {
   threeQuorums,
 } from "./08-fast-paxos/figures.ts";
 export { recoveryGame, secondValueGame } from "./08-fast-paxos/games.ts";
+export { pbftSheets, viewChangeAndPhases } from "./09-byzantine/figures.ts";
+export { bribedAcceptorGame } from "./09-byzantine/games.ts";
+export { checkViewChange } from "./09-byzantine/view-change-check.ts";
 export { showLevel } from "./level.ts";

@@ -48,7 +48,7 @@ test("the sheets of the fourth ballot show the pumps chosen at 2:0, and that Ban
 
 test("the sheets of the cloudburst show two chosen ballots, three reports, and the rule that the exercise breaks", async () => {
   const [whole, withRoles, told, ignoring] = await read(
-    ({ voteSheet, cloudburstRun, ownRolesRun, yourRun }) => [
+    ({ rain: { cloudburstRun }, ownRolesRun, yourRun }, { voteSheet }) => [
       voteSheet(cloudburstRun.trace).text,
       voteSheet(ownRolesRun.trace).text,
       voteSheet(cloudburstRun.trace, { seenBy: "1:1" }).text,
@@ -96,7 +96,7 @@ test("the pumps are chosen although two of three acceptors had voted for the dra
     whoSent(scattered, { kind: "accepted", value: "drains" }),
   );
   expect(voters).toEqual(["Bandra", "Andheri"]);
-  expect(await read(({ chosenIn, scattered }) => chosenIn(scattered))).toMatchObject([
+  expect(await read(({ scattered }, { chosenIn }) => chosenIn(scattered))).toMatchObject([
     { value: "pumps", ballot: { round: 2, node: 0 } },
   ]);
   expect(correctChoice("ask-scattered-votes")).toBe("Yes, if the next proposer hears from Bandra and Kurla.");
@@ -104,7 +104,7 @@ test("the pumps are chosen although two of three acceptors had voted for the dra
 
 test("the drains are chosen before the cloudburst, and learned only after Kurla proposes them again", async () => {
   const { chosen, decisions, cloudburstAt, proposers } = await read(
-    ({ chosenIn, cloudburstRun, cloudburstAt }, { whoSent }) => ({
+    ({ rain: { cloudburstRun, cloudburstAt } }, { chosenIn, whoSent }) => ({
       chosen: chosenIn(cloudburstRun.trace)[0]!,
       decisions: cloudburstRun.decisions,
       cloudburstAt,
@@ -141,7 +141,7 @@ test("the drains are chosen before they are learned, win whenever chosen, and so
 });
 
 test("a proposer that ignores the reports gets a second value chosen", async () => {
-  const chosen = await read(({ chosenIn, yourRun }) => chosenIn(yourRun.trace).map(({ value }) => value));
+  const chosen = await read(({ yourRun }, { chosenIn }) => chosenIn(yourRun.trace).map(({ value }) => value));
   expect(chosen).toEqual(["drains", "pumps"]);
 });
 

@@ -1,4 +1,13 @@
 /** What the folded cells of the core lessons show. Each scene displays its outputs, and returns what the lesson's tests read. */
+export { fourthBallot, safetyProof, scatteredVotes } from "./02-single-decree/ballot-sheets.ts";
+export {
+  cloudburstAfter,
+  cloudburstWithRoles,
+  cloudburstWithRule,
+  loadOwnRoles,
+} from "./02-single-decree/cloudburst.ts";
+export { paxosWithoutFailures, threeMoments } from "./02-single-decree/fault-free.ts";
+export { witnessGame } from "./02-single-decree/games.ts";
 export { forgottenPromise, forgottenVote, reusedBallot, writesOfOneBallot } from "./03-failures/figures.ts";
 export { brokenRuleRiddle, restartedProposerGame, slowDiskGame } from "./03-failures/games.ts";
 export { duellingProposers } from "./04-duels/duel.ts";

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { naiveMajority } from "../../src/course/scenarios/index.ts";
 import { runLesson } from "./support/run-lesson.ts";
 import { editedTo, knobAt } from "./support/settings.ts";
 
@@ -15,11 +16,9 @@ test("a single majority vote leaves all 227 undecided", async () => {
   expect(textOf("stuck")).toMentionInOrder(drains, pumps, drains + pumps, undecided - drains - pumps);
 });
 
-test("about half of the slider's 30 evenings end in a split vote", async () => {
-  const stuck = await read(({ naiveMajority }) =>
-    Array.from({ length: 30 }, (_, nth) => naiveMajority.run({ seed: nth + 1 }).summary).filter(
-      ({ undecided }) => undecided === 227,
-    ),
+test("about half of the slider's 30 evenings end in a split vote", () => {
+  const stuck = Array.from({ length: 30 }, (_, nth) => naiveMajority.run({ seed: nth + 1 }).summary).filter(
+    ({ undecided }) => undecided === 227,
   );
   expect(Math.abs(stuck.length - 15)).toBeLessThanOrEqual(4);
 });

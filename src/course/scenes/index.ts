@@ -1,4 +1,7 @@
 /** What the folded cells of the core lessons show. Each scene displays its outputs, and returns what the lesson's tests read. */
+export { partitionedCouncil, repairedVote, secondVote, singleVote } from "./01-bmc-meeting/chambers.ts";
+export { openingGame } from "./01-bmc-meeting/games.ts";
+export { firstTwoBallots, thirdBallot } from "./01-bmc-meeting/sheets.ts";
 export { fourthBallot, safetyProof, scatteredVotes } from "./02-single-decree/ballot-sheets.ts";
 export {
   cloudburstAfter,

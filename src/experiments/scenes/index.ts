@@ -1,2 +1,3 @@
 /** The lessons' scenes that sweep an experiment. The others are in `course/scenes`. */
+export { absenceChart } from "./absences.ts";
 export { cloudburstChart } from "./cloudburst.ts";

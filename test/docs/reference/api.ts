@@ -173,7 +173,7 @@ export function apiPage(): string {
     "The others add further tools, and the protocols of the course.",
     tableOf(specifiers.filter((specifier) => !first.includes(specifier))),
     "All data is immutable, so the signatures leave out `readonly` before a field. They also leave out fields that only the package itself uses; if a type shows no\nfields, pass its values on without looking inside.",
-    "The lessons and exercises import further names, such as those of `paxoslab/levels` and `paxoslab/systems/etcd`, which are documented only in your editor.\n[The upgrade notes](../upgrading.md) say which names later releases keep.",
+    "The lessons and exercises import further names, such as those of `paxoslab/levels` and `paxoslab/systems/etcd`, which are documented only in your editor.\n`paxoslab/lessons` is private to the lessons, and may change in any release. [The upgrade notes](../upgrading.md) say which names later releases keep.",
   ].join("\n\n");
 }
 

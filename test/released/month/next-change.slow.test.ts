@@ -67,6 +67,9 @@ describe("an update to a randomly reorganised course", () => {
       const work = join(folder, `work-${seed}`);
       await cp(join(folder, "work"), work, { recursive: true });
       let course = lessons;
+      // Each update starts from the previous one, which may have removed a declaration that a lesson's own text needs.
+      let copies = before;
+      let written = deeds.filter(({ kind }) => kind !== "answer");
       for (const version of ["next", "later"]) {
         const next = join(folder, `${version}-${seed}`);
         await mkdir(next);
@@ -74,10 +77,11 @@ describe("an update to a randomly reorganised course", () => {
           await writeNotebook(join(next, `${slug}.ipynb`), notebook);
         course = await lessonsIn(next);
         const after = await update(random.shuffle(course), work, next);
-        const written = deeds.filter(({ kind }) => kind !== "answer");
-        const outcomes = written.map((deed) => outcomeOf(deed, before, after));
+        const outcomes = written.map((deed) => outcomeOf(deed, copies, after));
         expect(outcomes.filter(({ isIn, lacks }) => isIn === null || lacks.length > 0)).toEqual([]);
         expect(outcomes.some(({ isIn, lesson }) => isIn !== lesson)).toBe(true);
+        copies = after;
+        written = outcomes.map((outcome) => ({ ...outcome, lesson: outcome.isIn! }));
       }
     },
   );

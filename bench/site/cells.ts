@@ -17,11 +17,11 @@ const goal = 0.7;
 /** What takes about a second: the modules that it needs, and an expression. */
 const works = {
   "1,000 simulated duels": [
-    `import { bmcDuel, retryWithDoublingDelay, withRandomDelays } from "paxoslab/scenarios";`,
+    `import { bmcDuel } from "paxoslab/lessons"; import { retryWithDoublingDelay, withRandomDelays } from "paxoslab/scenarios";`,
     `Array.from({ length: 1_000 }, (_, index) => bmcDuel.run({ trace: "off", seed: index + 1, proposers: 3, strategy: withRandomDelays(retryWithDoublingDelay(2_000, 15_000)), jitter: 0.2, untilTime: 1_000_000 }).summary)`,
   ],
   "a search of 370,000 states": [
-    `import { separateRoles, verify } from "paxoslab/verify";`,
+    `import { separateRoles } from "paxoslab/lessons"; import { verify } from "paxoslab/verify";`,
     `verify(separateRoles({ acceptors: 3, proposers: 2, nacks: "unsaid", ballots: 3, crashes: 1 }), { walks: "off", exact: true })`,
   ],
 } as const;

@@ -41,4 +41,4 @@ export {
 } from "../experiments/sweeps/index.ts";
 
 // Used by the course
-export { batchSize, viewChangeCost } from "../experiments/sweeps/index.ts";
+export { batchSize } from "../experiments/sweeps/index.ts";

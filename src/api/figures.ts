@@ -58,14 +58,3 @@ export {
   sweepLines,
   sweepTable,
 } from "../experiments/charts/index.ts";
-
-// Used by the course
-export {
-  chamberFigure,
-  alarmTimeline,
-  blockTree,
-  clusterTimeline,
-  commonMembers,
-  fastPaxosLabels,
-  raftLogTerms,
-} from "../figures/index.ts";

@@ -1,4 +1,4 @@
-/** The scenes that the lessons' folded cells show. They are private to the lessons, and may change in any release. */
+/** The scenes, and the other names that only folded cells import. They are private to the lessons, and may change in any release. */
 
 // Used by the course
 export {
@@ -56,3 +56,89 @@ export {
   writesOfOneBallot,
 } from "../course/scenes/index.ts";
 export { absenceChart, cloudburstChart } from "../experiments/scenes/index.ts";
+export { level } from "../course/levels/index.ts";
+export {
+  asIfTold,
+  bandraWasNotAsked,
+  bmcDuel,
+  bmcQuietDay,
+  bmcStaleRead,
+  bmcUnheardPayments,
+  branchesProtocol,
+  busyLeader,
+  chainedBlocks,
+  clientRequest,
+  commitTable,
+  committeeRun,
+  copiesLook,
+  countsBallotsUp,
+  doubledPromise,
+  firstChangeScene,
+  type FloodGates,
+  floodSpans,
+  floodTonight,
+  forgetful,
+  hasty,
+  lastOfEachProposer,
+  lateWard,
+  lateYesScene,
+  leaderCrash,
+  leaseModel,
+  leaseRulesFrom,
+  lostCoordinator,
+  lostMajorityTable,
+  majoritiesApart,
+  newLeaderScene,
+  newMembersScene,
+  newSlotScene,
+  nextSlotScene,
+  nightsOnCall,
+  oldEntryScene,
+  paidIn,
+  pay,
+  phaseDuration,
+  questioners,
+  quietDayMoments,
+  raftFigure7,
+  raftFigure8,
+  readWriteQuorums,
+  recordedCluster,
+  registerLook,
+  saturate,
+  sendsLaterSlots,
+  shrinkingCluster,
+  smallQuorums,
+  staleReadMoments,
+  steadyNetwork,
+  stormyNights,
+  threeCopies,
+  threeWards,
+  twoBranches,
+  twoChangesScene,
+  twoFriends,
+  twoPayments,
+  twoQuestions,
+  twoTransactions,
+  unaskedVoter,
+  unheardVotes,
+  unnamedEvening,
+  type WardLog,
+  wardLogView,
+  type WardRules,
+  type WardStep,
+} from "../course/scenarios/index.ts";
+export { viewChangeCost } from "../experiments/sweeps/index.ts";
+export { alarmTimeline, blockTree, clusterTimeline, raftLogTerms } from "../figures/index.ts";
+export { forkingLeaderModel } from "../protocols/hotstuff/index.ts";
+export { logEventIn, logOnDisk } from "../protocols/multi-paxos/index.ts";
+export { accountBook } from "../protocols/properties/index.ts";
+export {
+  appended,
+  blank as raftBlank,
+  emptyLog,
+  logEventIn as raftLogEventIn,
+  logOnDisk as raftLogOnDisk,
+  withForcedMembers,
+} from "../protocols/raft/index.ts";
+export { oneAcceptorModel, separateRoles } from "../protocols/single-decree/index.ts";
+export { verifyInStages } from "../tools/verify/index.ts";

@@ -43,6 +43,3 @@ export {
   typicalCalls,
   validity,
 } from "../protocols/properties/index.ts";
-
-// Used by the course
-export { accountBook } from "../protocols/properties/index.ts";

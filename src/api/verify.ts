@@ -43,6 +43,4 @@ export {
   paxosHarness,
   pbftHarness,
 } from "../course/listings/index.ts";
-export { verifyInStages } from "../tools/verify/index.ts";
 export { shortLogModel } from "../protocols/multi-paxos/index.ts";
-export { duelModel, oneAcceptorModel, separateRoles } from "../protocols/single-decree/index.ts";

@@ -3,7 +3,8 @@ import { fastPaxos, fastPaxosQuorums, type FastPaxos } from "paxoslab/protocols/
 import { contention, nearAndFar } from "../../src/course/scenarios/index.ts";
 import { uncheckedSizes } from "../../src/protocols/fast-paxos/index.ts";
 import { smallestFastQuorum } from "../../src/protocols/fast-paxos/quorums.ts";
-import { crash, steadyNetwork } from "paxoslab/scenarios";
+import { crash } from "paxoslab/scenarios";
+import { steadyNetwork } from "paxoslab/lessons";
 import { at, simulate } from "paxoslab/sim";
 import { expect, test } from "vitest";
 import { decides, safe } from "./support/goals.ts";

@@ -1,4 +1,4 @@
-import { pbftSheet } from "paxoslab/levels";
+import { pbftSheet } from "../../src/course/games/index.ts";
 import { liarsTable } from "../support/fixtures/scenarios/quorums.ts";
 import { twoBlocks } from "../support/fixtures/scenarios/byzantine/lying-paxos.ts";
 import type * as Core from "paxoslab/core";

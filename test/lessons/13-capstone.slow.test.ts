@@ -1,4 +1,4 @@
-import { hasty } from "paxoslab/scenarios";
+import { hasty } from "paxoslab/lessons";
 import { cases } from "../../src/course/trial/system-design/cases.ts";
 import { expect, test } from "vitest";
 import { loadExercise } from "../../src/judge/core/catalogue.ts";

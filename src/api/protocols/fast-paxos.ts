@@ -31,4 +31,4 @@ export {
 } from "../../protocols/fast-paxos/index.ts";
 
 // Used by the course
-export { fastFlexible, uncheckedSizes } from "../../protocols/fast-paxos/index.ts";
+export { fastFlexible } from "../../protocols/fast-paxos/index.ts";

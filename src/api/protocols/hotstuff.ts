@@ -31,6 +31,3 @@ export {
   type Vote,
   type Waiting,
 } from "../../protocols/hotstuff/index.ts";
-
-// Used by the course
-export { forkingLeaderModel } from "../../protocols/hotstuff/index.ts";

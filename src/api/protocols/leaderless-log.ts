@@ -1,2 +1,2 @@
 // Used by the course
-export { type Command, leaderlessLog } from "../../protocols/leaderless-log/index.ts";
+export { type Command } from "../../protocols/leaderless-log/index.ts";

@@ -52,4 +52,4 @@ export {
 } from "../../protocols/multi-paxos/index.ts";
 
 // Used by the course
-export { blank, commandsIn, logEventIn, logOnDisk, noOp } from "../../protocols/multi-paxos/index.ts";
+export { blank, commandsIn, noOp } from "../../protocols/multi-paxos/index.ts";

@@ -38,4 +38,4 @@ export {
 } from "../../protocols/pbft/index.ts";
 
 // Used by the course
-export { faultyPrimaryModel, soundRules } from "../../protocols/pbft/index.ts";
+export { soundRules } from "../../protocols/pbft/index.ts";

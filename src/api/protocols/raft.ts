@@ -53,13 +53,3 @@ export {
   type Timing,
   type Transfer,
 } from "../../protocols/raft/index.ts";
-
-// Used by the course
-export {
-  appended,
-  blank,
-  emptyLog,
-  logEventIn,
-  logOnDisk,
-  withForcedMembers,
-} from "../../protocols/raft/index.ts";

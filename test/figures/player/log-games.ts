@@ -8,7 +8,7 @@ import {
   threeWards,
   type WardLog,
   type WardRules,
-} from "../../../src/api/scenarios.ts";
+} from "../../../src/course/scenarios/index.ts";
 import { at, simulate } from "../../../src/engine/sim/index.ts";
 import { playbackOf, type Playback, type PlayerOptions } from "../../../src/figures/player/index.ts";
 import { itemAt, majority, milliseconds, nodes, type Protocol } from "../../../src/protocols/core/index.ts";

@@ -37,6 +37,7 @@ export const parts: Readonly<Record<string, Part>> = {
       "systems",
       "evening",
       "listings",
+      "designs",
       "games",
       "levels",
       "repair",
@@ -48,8 +49,8 @@ export const parts: Readonly<Record<string, Part>> = {
   },
   experiments: {
     uses: ["course"],
-    folders: ["charts", "compare", "scenes", "commands"],
-    pure: ["sweeps", "statistics", "catalogue", "charts", "compare", "scenes"],
+    folders: ["charts", "compare", "challenges", "scenes", "commands"],
+    pure: ["sweeps", "statistics", "catalogue", "charts", "compare", "challenges", "scenes"],
   },
   judge: {
     uses: ["course"],

@@ -55,7 +55,14 @@ export {
   witnessGame,
   writesOfOneBallot,
 } from "../course/scenes/index.ts";
-export { absenceChart, cloudburstChart } from "../experiments/scenes/index.ts";
+export {
+  attempt,
+  oneWriteFewer,
+  quickRecovery,
+  shortPause,
+  unknownSpeed,
+} from "../experiments/challenges/index.ts";
+export { absenceChart, cloudburstChart, contentionChart } from "../experiments/scenes/index.ts";
 export { level } from "../course/levels/index.ts";
 export {
   asIfTold,

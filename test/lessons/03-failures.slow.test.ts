@@ -3,10 +3,9 @@ import { expect, test } from "vitest";
 import { powerCut, restartedProposer, strangeEvening } from "../../src/course/scenarios/index.ts";
 import { decides, safe } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
-import { editedTo } from "./support/settings.ts";
 import { expectEdits } from "./support/suggested-edits.ts";
 
-const { read, rerun, textOf, correctChoice } = await runLesson("03-failures", {
+const { read, textOf, correctChoice } = await runLesson("03-failures", {
   "proposer-restart-you": decides("Bandra"),
   "speak-you": safe,
 });
@@ -59,18 +58,6 @@ test("a proposer may send accept and then crash before its own vote is written",
   expect(violation).toBeNull();
 });
 
-test("the forgetful acceptor seldom fails after a short outage, and never after a long one", async () => {
-  const [correct, forgetful] = await read(({ outages }, { meanOf }) =>
-    (["writes promises and votes", "writes only votes"] as const).map((acceptor) =>
-      [1, 10, 100].map((downtime) => meanOf(outages, { acceptor, downtime }, "unsafe")),
-    ),
-  );
-  expect(correct).toEqual([0, 0, 0]);
-  expect(forgetful![0]).toBeGreaterThan(forgetful![1]!);
-  expect(forgetful![0]).toBeLessThan(5);
-  expect(forgetful![2]).toBe(0);
-});
-
 test("a power cut is harmless unless the disk goes back to a time before the promise", () => {
   const isSafe = (["kept", "lost"] as const).map((disk) => powerCut({ disk }).violation === null);
   expect(isSafe).toEqual([true, false]);
@@ -107,17 +94,9 @@ test("a promise that is sent before it is saved lets two values be chosen", asyn
   });
 });
 
-test("on a faster and a slower network too, only the forgetful acceptor fails, and least after the longest outage", async () => {
-  const settings = editedTo("mean: milliseconds(9)", ["mean: milliseconds(4)", "mean: milliseconds(20)"]);
-  const charts = await rerun(["downtime-setup", "downtime-experiment"], settings, ({ outages }, { meanOf }) =>
-    outages.parameters.acceptor.map((acceptor) =>
-      [1, 100].map((downtime) => meanOf(outages, { acceptor, downtime }, "unsafe")),
-    ),
-  );
-  for (const {
-    result: [correct, forgetful],
-  } of charts) {
-    expect(correct).toEqual([0, 0]);
-    expect(forgetful![0]).toBeGreaterThan(forgetful![1]!);
-  }
+test("the challenge states its goals, and about what the lesson's class achieves", async () => {
+  const scores = await read(({ attempt }) => attempt.scores);
+  for (const { max } of scores) expect(textOf("challenge")).toMention(max);
+  expect(scores[0]!.value! / 150).toBeCloseTo(1, 1);
+  expect(textOf("challenge")).toContain("about 150 ms");
 });

@@ -8,9 +8,8 @@ import { createRandom, milliseconds as ms } from "../../src/protocols/core/index
 import { fixedBackoff } from "../../src/protocols/single-decree/index.ts";
 import { decides, inAll } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
-import { knobAt } from "./support/settings.ts";
 
-const { read, rerun, textOf, choicesOf, correctChoice } = await runLesson(
+const { read, textOf, choicesOf, correctChoice } = await runLesson(
   "04-duels",
   inAll(["refused-you", "refused-again-you"], decides("Bandra")),
 );
@@ -96,35 +95,18 @@ test("at the start of the duel, the accept settles the decision unless the prepa
   );
 });
 
-test("at every delay, nothing is decided if the timeout is below a round trip, and a longer one delays only the recovery", async () => {
-  const charts = await read(({ timeoutsAt }) =>
-    [5, 10, 15, 20, 25, 30].map((delay) => ({
-      delay,
-      points: timeoutsAt(delay).summary.map(({ parameters, measures }) => ({
-        ...parameters,
-        time: measures.time.mean?.value ?? null,
-      })),
-    })),
-  );
-  for (const { delay, points } of charts) {
-    for (const { timeout, leader, time } of points) {
-      const expected =
-        timeout < 2 * delay ? null : leader === "leader alive" ? 3 * delay + 1 : timeout + 4 * delay;
-      expect(time, `delay ${delay}, timeout ${timeout}, ${leader}`).toEqual(expected);
-    }
-  }
-  expect(textOf("timeout-after")).toMention(30);
-});
-
-test("at both ends of the slider, the title gives the shortest timeout that works", async () => {
-  const charts = await rerun(["leader-table"], knobAt("delay to the suburbs", [5, 30]));
-  expect(charts.map(({ shown }) => /below (\d+) ms/.exec(shown)?.[1])).toEqual(["10", "60"]);
-});
-
 test("of the ballots that Bandra might try after a nack, only one is its own and above the promise", () => {
   const choices = choicesOf("ask-jump")
     .map((choice) => choice.split(":").map(Number))
     .map(([round, node]) => ({ round: round!, node: node! }));
   const usable = choices.filter((ballot) => ballot.node === 0 && isAbove(ballot, { round: 7, node: 1 }));
   expect(usable.map(formatBallot)).toEqual([correctChoice("ask-jump")]);
+});
+
+test("the challenge states its goal and its networks", async () => {
+  const scores = await read(({ attempt }) => attempt.scores);
+  expect(scores.map(({ name, max }) => [Number.parseFloat(name), max])).toEqual(
+    [0.1, 2, 40, 800].map((delay) => [delay, 22]),
+  );
+  expect(textOf("challenge-goal")).toMatch(/0\.1, 2, 40 or 800 ms.*within 22 message delays/);
 });

@@ -18,6 +18,13 @@ const { read, rerun, textOf, correctChoice } = await runLesson("05-multi-paxos",
   "stale-entry-game": applies("Bandra", /applies slot 3: no-op/),
 });
 
+test("the challenge states its goals, and about what the lesson's class achieves", async () => {
+  const scores = await read(({ attempt }) => attempt.scores);
+  for (const { max } of scores) expect(textOf("challenge-goal")).toMention(max);
+  expect(scores[0]!.value! / 300).toBeCloseTo(1, 1);
+  expect(textOf("challenge-goal")).toContain("about 300 ms");
+});
+
 test("the same payments in two orders leave different balances", () => {
   expect(textOf("slots")).toMentionInOrder(
     keepBook(openFund(500), pay(300), pay(250)).left,

@@ -17,6 +17,13 @@ const { read, rerun, textOf, correctChoice } = await runLesson("08-fast-paxos", 
   "recovery-game": decides("the Mayor"),
 });
 
+test("the challenge states its goals, and about what the lesson's class achieves", async () => {
+  const scores = await read(({ attempt }) => attempt.scores);
+  for (const { max } of scores) expect(textOf("challenge-goal")).toMention(max);
+  expect(scores[1]!.value! / 100).toBeCloseTo(1, 1);
+  expect(textOf("challenge-goal")).toContain("about 100 ms");
+});
+
 test("the Mayor's sheet leaves only the drains, and the collision's sheet has a fast round that cannot win", async () => {
   const [mayors, collision] = await read(({ mayorsSheet, collisionSheet }) => [
     mayorsSheet.text,
@@ -32,7 +39,7 @@ test("a classic round takes three message delays, a fast one two, and a collisio
   );
   expect([classic, fast, collided]).toEqual([3, 2, 4]);
   expect(textOf("one-hop")).toMentionInOrder(classic, fast);
-  expect(textOf("collision-cost")).toMention(collided);
+  expect(textOf("bet")).toMention(collided);
   expect(await read(({ collided }) => collided.summary.votes)).toEqual({ drains: 3, pumps: 2 });
 });
 
@@ -91,18 +98,18 @@ test("a fast quorum is three quarters of the acceptors, rounded up", () => {
 });
 
 test("a lone vote in a fast round fails O4, but may hide a value chosen in a classic round", async () => {
-  const found = await read(({ FastPaxos, fastPaxosQuorums, nodes }) => {
+  const found = await read(({ FastPaxos }) => {
     const coordinator = new FastPaxos({ n: 5 } as never);
     const vote = { ballot: { round: 3, node: 5 }, value: "drains" };
     coordinator.reports = new Map([vote, null, null].entries());
-    const quorums = fastPaxosQuorums(nodes(5));
-    return [
-      quorums.isFastQuorum([0, 3, 4]),
-      quorums.isClassicQuorum([0, 3, 4]),
-      coordinator.valueToPropose(),
-    ];
+    return coordinator.valueToPropose();
   });
-  expect(found).toEqual([false, true, "drains"]);
+  const quorums = fastPaxosQuorums(nodes(5));
+  expect([quorums.isFastQuorum([0, 3, 4]), quorums.isClassicQuorum([0, 3, 4]), found]).toEqual([
+    false,
+    true,
+    "drains",
+  ]);
   expect(correctChoice("ask-lone-vote")).toBe(
     "No, because the drains may have been chosen in an earlier, classic round.",
   );

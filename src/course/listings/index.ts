@@ -59,3 +59,7 @@ export { fastRoundSheet } from "./fast-paxos-checks.ts";
 export { listedLogSheet } from "./log-protocol.ts";
 export { listedPbftSheet } from "./pbft-protocol.ts";
 export { commandInWords } from "./log-runs.ts";
+export { playbackOfAttack } from "./attack.ts";
+export { ClassSource, type ProcessClass } from "./class-source.ts";
+export { withOutsiders } from "./rehearsal.ts";
+export { type ScriptedRun, wardNames } from "./subject.ts";

@@ -1,17 +1,10 @@
 /** Draws a comparison as lines against a number, and otherwise as labelled bars. Red always means unsafe. */
 import type { Data, Layout } from "plotly.js";
-import {
-  chart,
-  lightTheme,
-  okabeIto,
-  panels,
-  seriesStyle,
-  wrapText,
-  type PlotlyFigure,
-} from "../../figures/index.ts";
+import { chart, lightTheme, okabeIto, panels, seriesStyle, type PlotlyFigure } from "../../figures/index.ts";
 import { formatCount, formatList } from "../../text/index.ts";
 import { line, numericAxis } from "../charts/index.ts";
 import type { MeasureSummary } from "../sweeps/index.ts";
+import { amber, labelledBars, withFootnote, type Bar } from "./bars.ts";
 import type { Conditions, Quantity, Request } from "./options.ts";
 import { troubleIn, type Result, type Row } from "./rows.ts";
 
@@ -74,23 +67,7 @@ export function comparisonChart(
   const note = [setting, ...notes].join(" ");
   const values = (row: Row): string[] =>
     plot.flatMap((name) => (row[name] === null ? [] : `${titles[name]} ${labelOf(row, name) || "infinite"}`));
-  const noteLines = wrapText(isLines ? `${note} Error bars are 95% confidence intervals.` : note, 12, 380);
-  const { l: left, b: bottom } = layout.margin as { readonly l: number; readonly b: number };
-  const room = 16 * noteLines.length;
-  const footnote = {
-    text: noteLines.join("<br>"),
-    font: { size: 12 },
-    xref: "paper",
-    x: 0,
-    xanchor: "left",
-    xshift: 4 - left,
-    yref: "paper",
-    y: 0,
-    yanchor: "top",
-    yshift: isLines ? -56 : -8,
-    align: "left",
-    showarrow: false,
-  } as const;
+  const footnote = isLines ? `${note} Error bars are 95% confidence intervals.` : note;
   return chart({
     title,
     alt: [
@@ -103,12 +80,7 @@ export function comparisonChart(
     data,
     xTitle,
     yTitle: "",
-    layout: {
-      ...layout,
-      annotations: [...layout.annotations!, footnote],
-      height: layout.height! + room,
-      margin: { ...layout.margin, b: bottom + room },
-    },
+    layout: withFootnote(layout, footnote, isLines ? 56 : 8),
   });
 }
 
@@ -186,65 +158,21 @@ function summaryOf({ row, estimates }: Result, name: Quantity): MeasureSummary {
   return { count, median: Number.isFinite(row[name]) ? estimates[name] : null } as MeasureSummary;
 }
 
-/** One panel for each quantity and point, from top to bottom, so that the labels fit on a phone. */
+/** One panel for each quantity and point. */
 function bars({ x, points, plot }: Request, results: readonly Result[]): Drawing {
-  const groups = plot.flatMap((name) =>
-    points.map((point) => ({
-      name,
-      point,
-      rows: results.flatMap(({ row }) => (row[x] === point[x] ? row : [])),
-    })),
-  );
-  const labels = groups[0]!.rows.map(({ protocol }) => wrapText(protocol, 13, 120));
-  const left = 16 + 8 * Math.max(...labels.flat().map(({ length }) => length));
-  const { axes, layout } = panels(
-    groups.map(({ name, point }) => `<b>${inWords(point)[x]}</b>: ${titles[name]}`),
-    { type: "category", autorange: "reversed", dtick: 1, ticksuffix: " ", showgrid: false },
-    (labels.some((label) => label.length > 1) ? 34 : 23) * groups[0]!.rows.length,
-    32,
-  );
-  const data = groups.map(({ name, rows }, panel): Data => {
-    // Each bar is labelled with its value, so the axis needs no scale, and each quantity can have its own.
+  const groups = plot.flatMap((name) => {
     const longest =
       Math.max(0, ...results.flatMap(({ row }) => (Number.isFinite(row[name]) ? row[name]! : []))) || 1;
-    const lengthOf = (row: Row): number => (Number.isFinite(row[name]) ? row[name]! / longest : full);
-    const isInside = (row: Row): boolean => troubleIn(row) !== "" && lengthOf(row) > full / 2;
-    return {
-      type: "bar",
-      orientation: "h",
-      yaxis: axes[panel]!,
-      y: labels.map((label) => label.join("<br>")),
-      x: rows.map(lengthOf),
-      text: rows.map((row) => [labelOf(row, name), troubleIn(row)].filter(Boolean).join("; ")),
-      textposition: rows.map((row) => (isInside(row) ? "inside" : "outside")) as never,
-      insidetextanchor: "middle",
-      insidetextfont: { color: "white" },
-      marker: {
-        color: rows.map(({ unsafe, unanswered }) =>
-          unsafe > 0 ? red : unanswered > 0 ? amber : okabeIto.blue,
-        ),
-      },
-      cliponaxis: false,
-      constraintext: "none",
-      hoverinfo: "skip",
-      showlegend: false,
-    } as Data;
+    const barOf = (row: Row): Bar => ({
+      label: row.protocol,
+      length: Number.isFinite(row[name]) ? row[name]! / longest : Infinity,
+      text: [labelOf(row, name), troubleIn(row)].filter(Boolean).join("; "),
+      colour: row.unsafe > 0 ? red : row.unanswered > 0 ? amber : okabeIto.blue,
+    });
+    return points.map((point) => ({
+      heading: `<b>${inWords(point)[x]}</b>: ${titles[name]}`,
+      bars: results.flatMap(({ row }) => (row[x] === point[x] ? barOf(row) : [])),
+    }));
   });
-  const xaxis = {
-    anchor: axes.at(-1) as "y",
-    range: [0, full],
-    showticklabels: false,
-    showgrid: false,
-    fixedrange: true,
-  };
-  const annotations = layout.annotations!.map((heading) => ({ ...heading, xshift: 4 - left }));
-  const margin = { ...layout.margin, l: left, r: 40, b: 16 };
-  const height = layout.height! - layout.margin!.b! + margin.b;
-  return { data, xTitle: "", layout: { ...layout, xaxis, annotations, bargap: 0.2, height, margin } };
+  return { ...labelledBars(groups), xTitle: "" };
 }
-
-/** The length of a bar without a value. The longest value has the length 1, which leaves room for its label. */
-const full = 1.15;
-
-/** Dark enough for white text. */
-const amber = "#946200";

@@ -29,13 +29,23 @@ import { Traffic } from "./traffic.ts";
 
 type V = ProtocolTypes;
 
+/** What only the challenges set. */
+export interface Trial extends Conditions {
+  /** How many proposers crash in turn, where any replica may propose. Default: 1. */
+  readonly crashes?: number;
+  /** How long a log runs before the fault, in ms. Meanwhile one command goes to a random replica. */
+  readonly calm?: number;
+}
+
 export class TimedRun {
   /** Can be simulated once. */
   readonly setup: Setup<V>;
-  /** The node that the fault has hit. */
-  victim: NodeId | null = null;
+  /** The nodes that the fault has hit. */
+  readonly victims: NodeId[] = [];
+  /** When the fault strikes. It is known once the protocol has warmed up. */
+  struckAt: Time | null = null;
   readonly #entrant: Entrant;
-  readonly #conditions: Conditions;
+  readonly #conditions: Trial;
   readonly #times: ReturnType<typeof timesOf>;
   readonly #random: Random;
   readonly #agenda = new Agenda<V>();
@@ -44,10 +54,9 @@ export class TimedRun {
   /** The first client's replica, if clients have their own. */
   readonly #nearest: NodeId;
   readonly #waits: Duration[] = [];
-  #isWarm = false;
 
   /** @param jitter the share by which a delay may differ from its mean. */
-  constructor(entrant: Entrant, conditions: Conditions, seed: number, jitter = 0.25) {
+  constructor(entrant: Entrant, conditions: Trial, seed: number, jitter = 0.25) {
     const { nodes: n, clients, delay, loss, disk, fault } = conditions;
     const [min, max] = [milliseconds(delay * (1 - jitter)), milliseconds(delay * (1 + jitter))];
     const [random, link] = [createRandom(seed, "faults"), createRandom(seed, "clients")];
@@ -67,7 +76,7 @@ export class TimedRun {
       reconnect: milliseconds(delay),
       commandOf: entrant.commandOf,
       onSend: () => this.#traffic.countMessage(),
-      onAnswer: ({ at, took }) => (this.#isWarm ? this.#onAnswer(at, took) : this.#onWarm(at)),
+      onAnswer: ({ at, took }) => (this.struckAt === null ? this.#onWarm(at) : this.#onAnswer(at, took)),
     });
     this.setup = {
       protocol: fault === "leader lies" ? withLiars(entrant.protocol) : entrant.protocol,
@@ -109,7 +118,7 @@ export class TimedRun {
     this.#agenda.until = limit;
     if (!isLog) return this.#onWarm(0);
     const elect = (at: Time): readonly Action<V>[] => {
-      if (this.#isWarm) return [];
+      if (this.struckAt !== null) return [];
       this.#agenda.add(at + 3 * retry, elect);
       return [{ kind: "request", node: 0, request: election }];
     };
@@ -120,12 +129,25 @@ export class TimedRun {
   /** Waits until the messages so far have arrived, and then for a random part of the heartbeat interval. */
   #onWarm(now: Time): void {
     const { hop, heartbeat, limit } = this.#times;
-    const at = now + 4 * hop + this.#random.integer(0, heartbeat);
-    this.#isWarm = true;
+    const calm = milliseconds(this.#conditions.calm ?? 0);
+    const at = now + 4 * hop + this.#random.integer(0, heartbeat) + calm;
+    if (calm > 0) this.#agenda.add(at - calm / 2, () => this.#askAnyReplica());
+    this.struckAt = at;
     this.#agenda.until = at + limit;
     this.#agenda.add(at, () => this.#strike());
     for (const client of nodes(this.#conditions.clients))
       this.#agenda.add(at, () => this.#clients.ask(at, client, this.#targetOf(client)));
+  }
+
+  /** A client may try a follower while the leader is well, so its request is no evidence of a crash. */
+  #askAnyReplica(): readonly Action<V>[] {
+    const { commandOf, requestFor } = this.#entrant;
+    const [client, node] = [this.#conditions.clients + 1, this.#nearest];
+    const request = requestFor(
+      { kind: "execute", client, sequence: 0, command: commandOf(client) as never },
+      node,
+    );
+    return [{ kind: "request", node, request }];
   }
 
   #strike(): readonly Action<V>[] {
@@ -135,8 +157,9 @@ export class TimedRun {
     const others = this.#random.shuffle(nodes(n).filter((node) => node !== leader));
     this.#traffic.start();
     if (fault === "none" || (fault === "leader crashes" && asks === "own replica")) return [];
-    this.victim = fault === "follower crashes" ? others[0]! : leader;
-    if (fault !== "leader lies") return [{ kind: "crash", node: this.victim }];
+    const victim = fault === "follower crashes" ? others[0]! : leader;
+    this.victims.push(victim);
+    if (fault !== "leader lies") return [{ kind: "crash", node: victim }];
     const client = clients + Number(this.#entrant.isLog);
     const command = commandOf(client) as never;
     const request =
@@ -157,11 +180,12 @@ export class TimedRun {
     this.#clients.observe(event);
     // Where any replica may propose, the leader is the first to reach phase 2.
     const isDue =
-      this.victim === null &&
+      this.victims.length < (this.#conditions.crashes ?? 1) &&
       this.#conditions.fault === "leader crashes" &&
       this.#entrant.asks === "own replica";
     if (!isDue || event.kind !== "send" || kindOf(event.message) !== "accept") return;
-    this.victim = event.node;
+    if (this.victims.includes(event.node)) return;
+    this.victims.push(event.node);
     this.#agenda.add(event.at, () => [{ kind: "crash", node: event.node }]);
   }
 
@@ -183,7 +207,7 @@ export class TimedRun {
     return logSafety(logEventIn).map((property) => ({
       ...property,
       observe: (memory, node, event) =>
-        node === this.victim ? memory : property.observe(memory, node, event),
+        this.victims.includes(node) ? memory : property.observe(memory, node, event),
     }));
   }
 }

@@ -2,8 +2,7 @@ import { describeViolation, simulate, withOrigin, type Run } from "../../engine/
 import { spaceTime, voteSheet, type SheetFigure, type SpaceTimeFigure } from "../../figures/index.ts";
 import type { Protocol, ProtocolTypes } from "../../protocols/core/index.ts";
 import { timesOf, type Entrant } from "./entrant.ts";
-import type { Conditions } from "./options.ts";
-import { TimedRun } from "./timed-run.ts";
+import { TimedRun, type Trial } from "./timed-run.ts";
 
 type V = ProtocolTypes;
 
@@ -11,13 +10,13 @@ type V = ProtocolTypes;
 export function drawUnsafeRun(
   name: string,
   entrant: Entrant,
-  conditions: Conditions,
+  conditions: Trial,
   seed: number,
 ): SheetFigure | SpaceTimeFigure {
   const timed = new TimedRun(entrant, conditions, seed);
   const run = simulate({ ...timed.setup, trace: "full" });
   const { trace } = run;
-  const liars = conditions.fault === "leader lies" && timed.victim !== null ? [timed.victim] : [];
+  const liars = conditions.fault === "leader lies" ? timed.victims : [];
   // In a log, "client 0" is not node 0.
   const problem = entrant.isLog ? run.violation!.problem : describeViolation(run);
   const title = `${name}, seed ${seed}: ${liars.map((liar) => `${trace.names[liar]} lies, and `).join("")}${problem}`;

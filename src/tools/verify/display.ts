@@ -2,7 +2,14 @@
 import { ModelFault, StepFault, type Model, unlessInterrupted } from "../../engine/check/index.ts";
 import type { Phrasebook, ProtocolTypes } from "../../protocols/core/index.ts";
 import type { JudgedCalls } from "../../protocols/properties/index.ts";
-import { historyTimeline, spaceTimeHtml, type Playback, verdictStyle } from "../../figures/index.ts";
+import {
+  findHost,
+  historyTimeline,
+  spaceTimeHtml,
+  type MimeBundle,
+  type Playback,
+  verdictStyle,
+} from "../../figures/index.ts";
 import { escapeXml } from "../../text/index.ts";
 import type { Counterexample } from "./counterexample.ts";
 import { followUpSeconds, stopCondition } from "./deadline.ts";
@@ -187,6 +194,14 @@ export class NotebookProgress {
   end(): void {
     this.#line?.update({ "text/plain": "" }, { raw: true });
   }
+}
+
+/** Shows an output, and returns a function that replaces it. Where a cell cannot update its outputs, the new one follows the old. */
+export function showReplaceable(first: MimeBundle): (next: MimeBundle) => void {
+  const output = displayOfKernel()?.(first, { raw: true });
+  if (output !== undefined) return (next) => output.update(next, { raw: true });
+  findHost().publish(first);
+  return (next) => findHost().publish(next);
 }
 
 function displayOfKernel(): Display | null {

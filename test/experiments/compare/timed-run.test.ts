@@ -21,7 +21,7 @@ function runOf(
   const timed = new TimedRun(entrant, conditions, seed, jitter);
   const { events } = simulate({ ...timed.setup, trace: "full" }).trace;
   const again = new TimedRun(entrant, conditions, seed, jitter);
-  return { ...again.measured(simulate(again.setup)), victim: again.victim, events };
+  return { ...again.measured(simulate(again.setup)), victim: again.victims[0] ?? null, events };
 }
 
 describe("without faults, and with a constant delay", () => {

@@ -27,4 +27,35 @@ export const cells: readonly EditableCell[] = [
       { code: "return votes > heard / 2;", seen: /mayHaveWon returns true/ },
     ],
   },
+  {
+    id: "design",
+    judgedBy: ["design-check"],
+    replace: "// \u2190 your design",
+    praise: /Challenge met/,
+    untouched: /misses the goal for "three clients at once"\./,
+    solution: `onAccepted(vote: Vote, from: NodeId) {
+        super.onAccepted(vote, from);
+        const values = new Set([...this.heard.values()].map(({ value }) => value));
+        if (this.ballot.round > 0 || this.heard.size < this.quorum || values.size === 1) return;
+        this.ballot = { round: ++this.round, node: this.id };
+        this.reports = new Map(this.heard);
+        this.broadcast("accept", { ballot: this.ballot, value: this.valueToPropose() });
+      }`,
+    mistakes: [
+      {
+        code: "onAccepted(vote: Vote, from: NodeId) { super.onAccepted(vote, from); this.onRecover(); }",
+        seen: /misses the goal for "three clients at once"\./,
+      },
+      {
+        code: `onAccepted(vote: Vote, from: NodeId) {
+        super.onAccepted(vote, from);
+        if (this.ballot.round > 0 || vote.value === this.wanted) return;
+        this.ballot = { round: ++this.round, node: this.id };
+        this.broadcast("accept", { ballot: this.ballot, value: this.wanted });
+      }`,
+        seen: /fast enough, but unsafe[^]*Violated: agreement/,
+      },
+      { code: "get fastQuorum() { return 1; }", seen: /unsafe[^]*Violated: agreement/ },
+    ],
+  },
 ];

@@ -5,11 +5,14 @@ import type * as Core from "paxoslab/core";
 import type * as Sim from "paxoslab/sim";
 import { expect, test } from "vitest";
 import { hiddenCertificate } from "../../src/course/games/liar/rounds.ts";
+import { byzantineGroup } from "../../src/protocols/byzantine/index.ts";
+import { nodes } from "../../src/protocols/core/index.ts";
+import { fastPaxosQuorums } from "../../src/protocols/fast-paxos/index.ts";
 import { describeSheet } from "../../src/figures/sheet/index.ts";
 import { tapped } from "../course/games/play.ts";
 import { runLesson } from "./support/run-lesson.ts";
 import { editedTo } from "./support/settings.ts";
-import { expectEdits } from "./support/suggested-edits.ts";
+import { checkEdits, expectEdits } from "./support/suggested-edits.ts";
 
 const { read, rerun, textOf, correctChoice } = await runLesson("09-byzantine", {
   "denies-run": ({ isSafe }) => !isSafe,
@@ -88,29 +91,53 @@ test("a backup cannot judge a new view by its own certificate, since a correct p
   );
 });
 
-test("the text gives each protocol's latency, and HotStuff trades latency for messages", async () => {
-  const [fast, paxos, pbft, hotStuff] = await read(({ comparison }, { meanOf }) =>
-    (["Fast Paxos", "Paxos", "PBFT", "HotStuff"] as const).map((protocol) => ({
-      latency: meanOf(comparison, { protocol, f: 4 }, "latency"),
-      messages: meanOf(comparison, { protocol, f: 4 }, "messages"),
-    })),
-  );
-  expect(textOf("compared-after")).toMentionInOrder(fast!.latency, paxos!.latency, pbft!.latency);
-  expect(hotStuff!.latency).toBeGreaterThan(pbft!.latency);
-  expect(hotStuff!.messages).toBeLessThan(pbft!.messages);
+const rowsWith = async (fault: string) =>
+  (await read(({ result }) => result.rows)).filter((row) => row.fault === fault);
+
+test("without faults, the text gives each protocol's wait in message delays, and HotStuff takes the most", async () => {
+  const rows = await rowsWith("none");
+  const [multi, fast, pbft, hotStuff] = rows.map(({ wait, delay }) => Math.round(wait! / delay));
+  expect(textOf("compared")).toMentionInOrder(rows[0]!.clients, rows[0]!.nodes, rows[0]!.delay);
+  expect(textOf("compared-after")).toMentionInOrder("Fast Paxos", fast, "Multi-Paxos", multi, "PBFT", pbft);
+  expect(hotStuff).toBeGreaterThan(pbft!);
 });
 
-test("messages grow quadratically in PBFT and linearly in the others", async () => {
-  const exponents = await read(({ comparison }, { meanOf }) =>
-    (["PBFT", "HotStuff", "Paxos"] as const).map((protocol) => {
-      const growth = (measure: "messages" | "replicas") =>
-        Math.log(
-          meanOf(comparison, { protocol, f: 4 }, measure) / meanOf(comparison, { protocol, f: 2 }, measure),
-        );
-      return Math.round(growth("messages") / growth("replicas"));
-    }),
-  );
-  expect(exponents).toEqual([2, 1, 1]);
+test("a crash of the leader costs at least a timeout, except in Fast Paxos", async () => {
+  const [before, after] = [await rowsWith("none"), await rowsWith("leader crashes")];
+  const costs = after.map(({ wait }, index) => wait! - before[index]!.wait!);
+  expect(after.map(({ timeout }, index) => costs[index]! >= timeout)).toEqual([true, false, true, true]);
+  expect(costs[1]).toBeLessThan(after[1]!.delay / 2);
+  expect(after).toMatchObject(after.map(() => ({ unsafe: 0, unanswered: 0 })));
+});
+
+test("a lying leader breaks Multi-Paxos and Fast Paxos, and only slows PBFT and HotStuff down", async () => {
+  const [before, after] = [await rowsWith("none"), await rowsWith("leader lies")];
+  expect(after.filter(({ unsafe }) => unsafe > 0).map(({ protocol }) => protocol)).toEqual([
+    "Multi-Paxos",
+    "Fast Paxos",
+  ]);
+  for (const index of [2, 3]) {
+    expect(after[index]!.wait).toBeGreaterThan(before[index]!.wait!);
+    expect(after[index]!.unanswered).toBe(0);
+  }
+  expect(correctChoice("ask-fast-liar")).toBe("only PBFT");
+});
+
+test("with five nodes, a fast round and PBFT both need four votes", () => {
+  const { quorum } = byzantineGroup(5);
+  expect(fastPaxosQuorums(nodes(5)).sizes!.fast).toBe(quorum);
+  expect(textOf("ask-fast-liar")).toMentionInOrder(5, quorum);
+});
+
+test("the suggested call draws a collision, after which the leader gets a second value chosen", async () => {
+  const call = 'show(result.open("Fast Paxos"))';
+  const shows =
+    /lies.*^round 1 .*voted for pumps\. Verdict: chosen drains.*^round 2 .*two values.*Verdict: chosen pumps/ms;
+  await expectEdits("09-byzantine", {
+    suggestedIn: "compared-after",
+    shownBy: "compare-chart",
+    edits: [{ cell: "compare-chart", replace: "show(result)", by: call, shows }],
+  });
 });
 
 test("a correct new primary of the listing proposes the request that has a certificate", async () => {
@@ -162,16 +189,20 @@ test("the listed rules pass the check, and each suggested edit fails it as descr
   });
 });
 
-test("the latencies are the same for a group that tolerates more faults", async () => {
-  const [chart] = await rerun(
-    ["compare-experiment"],
-    editedTo("f: [1, 2, 3, 4]", ["f: [1, 4, 8]"]),
-    ({ comparison }, { meanOf }) =>
-      comparison.parameters.f.map((f) =>
-        (["Fast Paxos", "Paxos", "PBFT"] as const).map((protocol) =>
-          meanOf(comparison, { protocol, f }, "latency"),
-        ),
-      ),
-  );
-  expect(chart!.result).toEqual([1, 4, 8].map(() => [20, 30, 50]));
+test("after the suggested edit, messages grow quadratically in PBFT and linearly in the others", async () => {
+  const replace = 'fault: ["none", "leader crashes", "leader lies"]';
+  const by = 'nodes: [4, 7, 10, 13], plot: "messages"';
+  checkEdits("09-byzantine", {
+    suggestedIn: "compared-after",
+    edits: [{ cell: "compare-chart", replace, by }],
+  });
+  const [chart] = await rerun(["compare-chart"], editedTo(replace, [by]), ({ result }) => result.rows);
+  const rowsAt = (size: number) => chart!.result.filter((row) => row.nodes === size);
+  const [small, large] = [rowsAt(7), rowsAt(13)];
+  const exponents = large.map(({ protocol, messages }, index) => [
+    protocol,
+    Math.round(Math.log(messages! / small[index]!.messages!) / Math.log(13 / 7)),
+  ]);
+  expect(Object.fromEntries(exponents)).toEqual({ "Multi-Paxos": 1, "Fast Paxos": 1, PBFT: 2, HotStuff: 1 });
+  expect(chart!.shown).toContain("PBFT, 13 nodes: messages");
 });

@@ -1,5 +1,7 @@
 import type * as Core from "paxoslab/core";
 import { expect, test } from "vitest";
+import { findDependencies } from "../../src/lab/shared/needed-cells.ts";
+import { written } from "./lessons.ts";
 import { decides } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
 import { editedTo, knobAt } from "./support/settings.ts";
@@ -168,6 +170,50 @@ test("an acceptor that keeps its highest vote is safe without line I", async () 
       },
     ],
   });
+});
+
+test("the check and the chart each need only the listing", () => {
+  const { cells } = written.find(({ slug }) => slug === "02-single-decree")!.notebook;
+  const code = cells.filter((cell) => cell.cell_type === "code");
+  for (const cell of code.filter(({ id }) => id === "listing-check" || id === "listing-compared"))
+    expect(findDependencies(code, cell).map(({ id }) => id)).toEqual(["listing"]);
+});
+
+/** The wait and the messages at each size, from the text of a chart. */
+const costsIn = (chart: string) =>
+  [...chart.matchAll(/(\d+) nodes: median wait \(ms\) ([\d.]+); messages for a command (\d+)/g)].map(
+    ([, nodes, wait, messages]) => ({ nodes: Number(nodes), wait: Number(wait), messages: Number(messages) }),
+  );
+
+test("more nodes take more messages, but hardly any more time", async () => {
+  const [chart] = await rerun(["listing-compared"], [{}]);
+  const costs = costsIn(chart!.shown);
+  expect(costs.map(({ messages }) => messages)).toEqual([3, 5, 9, 15].map((nodes) => 4 * (nodes - 1) + 2));
+  for (const { wait } of costs) expect(wait / costs[0]!.wait).toBeCloseTo(1, 1);
+});
+
+test("with two clients, no run answers both, and none is unsafe", async () => {
+  await expectEdits("02-single-decree", {
+    suggestedIn: "measure-it",
+    shownBy: "listing-compared",
+    edits: [
+      {
+        cell: "listing-compared",
+        replace: "{ nodes:",
+        by: "{ clients: 2, nodes:",
+        describedAs: "add `clients: 2`",
+        shows: /(?:Paxos, \d+ nodes: .*no answer in 50 of 50 runs\.\n){4}/,
+      },
+    ],
+  });
+});
+
+test("the chart follows the listing: a proposer that waits for every acceptor is slower in a larger cluster", async () => {
+  const settings = editedTo("Math.floor(this.n / 2) + 1", ["this.n", "Math.floor(this.n / 2) + 1"]);
+  const charts = await rerun(["listing", "listing-compared"], settings);
+  const [all, majority] = charts.map(({ shown }) => costsIn(shown).map(({ wait }) => wait));
+  expect(all!.at(-1)! - all![0]!).toBeGreaterThan(2 * (majority!.at(-1)! - majority![0]!));
+  expect(all!.at(-1)).toBeGreaterThan(1.1 * majority!.at(-1)!);
 });
 
 test("wherever the cloudburst comes, the title says whether the drains had been chosen or learned", async () => {

@@ -62,7 +62,13 @@ export {
   shortPause,
   unknownSpeed,
 } from "../experiments/challenges/index.ts";
-export { absenceChart, cloudburstChart, contentionChart } from "../experiments/scenes/index.ts";
+export {
+  absenceChart,
+  cloudburstChart,
+  contentionChart,
+  downtimeChart,
+  timeoutChart,
+} from "../experiments/scenes/index.ts";
 export { level } from "../course/levels/index.ts";
 export {
   asIfTold,

@@ -3,9 +3,10 @@ import { expect, test } from "vitest";
 import { powerCut, restartedProposer, strangeEvening } from "../../src/course/scenarios/index.ts";
 import { decides, safe } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
+import { editedTo } from "./support/settings.ts";
 import { expectEdits } from "./support/suggested-edits.ts";
 
-const { read, textOf, correctChoice } = await runLesson("03-failures", {
+const { read, rerun, textOf, correctChoice } = await runLesson("03-failures", {
   "proposer-restart-you": decides("Bandra"),
   "speak-you": safe,
 });
@@ -99,4 +100,31 @@ test("the challenge states its goals, and about what the lesson's class achieves
   for (const { max } of scores) expect(textOf("challenge")).toMention(max);
   expect(scores[0]!.value! / 150).toBeCloseTo(1, 1);
   expect(textOf("challenge")).toContain("about 150 ms");
+});
+
+test("the forgetful acceptor seldom fails after a short outage, and never after a long one", async () => {
+  const [correct, forgetful] = await read(({ outages }, { meanOf }) =>
+    (["writes promises and votes", "writes only votes"] as const).map((acceptor) =>
+      [1, 10, 100].map((downtime) => meanOf(outages, { acceptor, downtime }, "unsafe")),
+    ),
+  );
+  expect(correct).toEqual([0, 0, 0]);
+  expect(forgetful![0]).toBeGreaterThan(forgetful![1]!);
+  expect(forgetful![0]).toBeLessThan(5);
+  expect(forgetful![2]).toBe(0);
+});
+
+test("on a faster and a slower network too, only the forgetful acceptor fails, and least after the longest outage", async () => {
+  const settings = editedTo("mean: milliseconds(9)", ["mean: milliseconds(4)", "mean: milliseconds(20)"]);
+  const charts = await rerun(["downtime-setup", "downtime-experiment"], settings, ({ outages }, { meanOf }) =>
+    outages.parameters.acceptor.map((acceptor) =>
+      [1, 100].map((downtime) => meanOf(outages, { acceptor, downtime }, "unsafe")),
+    ),
+  );
+  for (const {
+    result: [correct, forgetful],
+  } of charts) {
+    expect(correct).toEqual([0, 0]);
+    expect(forgetful![0]).toBeGreaterThan(forgetful![1]!);
+  }
 });

@@ -8,8 +8,9 @@ import { createRandom, milliseconds as ms } from "../../src/protocols/core/index
 import { fixedBackoff } from "../../src/protocols/single-decree/index.ts";
 import { decides, inAll } from "./support/goals.ts";
 import { runLesson } from "./support/run-lesson.ts";
+import { knobAt } from "./support/settings.ts";
 
-const { read, textOf, choicesOf, correctChoice } = await runLesson(
+const { read, rerun, textOf, choicesOf, correctChoice } = await runLesson(
   "04-duels",
   inAll(["refused-you", "refused-again-you"], decides("Bandra")),
 );
@@ -109,4 +110,24 @@ test("the challenge states its goal and its networks", async () => {
     [0.1, 2, 40, 800].map((delay) => [delay, 22]),
   );
   expect(textOf("challenge-goal")).toMatch(/0\.1, 2, 40 or 800 ms.*within 22 message delays/);
+});
+
+test("at every delay, nothing is decided if the timeout is below a round trip, and a longer one delays only the recovery", async () => {
+  const delays = [5, 10, 15, 20, 25, 30];
+  const charts = await rerun(["leader-table"], knobAt("delay to the suburbs", delays), ({ timeouts }) =>
+    timeouts.summary.map(({ parameters, measures }) => ({
+      ...parameters,
+      time: measures.time.mean?.value ?? null,
+    })),
+  );
+  for (const [nth, { result: points, shown }] of charts.entries()) {
+    const delay = delays[nth]!;
+    expect(shown).toContain(`below ${2 * delay} ms`);
+    for (const { timeout, leader, time } of points) {
+      const expected =
+        timeout < 2 * delay ? null : leader === "leader alive" ? 3 * delay + 1 : timeout + 4 * delay;
+      expect(time, `delay ${delay}, timeout ${timeout}, ${leader}`).toEqual(expected);
+    }
+  }
+  expect(textOf("timeout-after")).toMention(30);
 });

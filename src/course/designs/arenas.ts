@@ -30,14 +30,15 @@ import {
   type ProcessClass,
 } from "../listings/index.ts";
 import type { Arena } from "./attacker.ts";
+import { learningRule, proposingRule } from "./rules.ts";
 
 type V = ProtocolTypes;
 
 /** How the designs of one lesson are attacked. */
 export interface DesignCheck {
-  /** The harness of the lesson's listing, whose scripted trials come first. */
-  readonly harness: Harness;
   readonly stages: readonly DesignStage[];
+  /** The harness of the lesson's listing, whose scripted trials come last. */
+  readonly harness: Harness;
 }
 
 export interface DesignStage {
@@ -104,6 +105,8 @@ const common = { requestOrder: "listed", network: { kind: "set" }, properties: [
   "protocol" | "nodes"
 >;
 
+const rules = [learningRule, proposingRule];
+
 const proposing =
   (
     n: number,
@@ -114,6 +117,7 @@ const proposing =
   (Class: ProcessClass): Arena => ({
     values: [...new Set(asks.map(([, value]) => value))],
     timeouts,
+    rules,
     model: {
       ...common,
       protocol: designOf(Class, n, { sheet: singleDecreeSheet(majority(nodes(n))) as never }),
@@ -138,7 +142,7 @@ const logging =
       requests: payers.map((node, nth) => ({ node, request: { kind: "command", value: values[nth] } })),
       properties: [logAgreement(asEntry)],
     };
-    return { values, timeouts, model };
+    return { values, timeouts, rules, model };
   };
 
 const racing =
@@ -152,7 +156,9 @@ const racing =
       nodes(n).map((to) => ({ from, to, message: { kind: "fastProposal", value: values[nth] } })),
     );
     const protocol = designOf(Class, n, { sheet: fastRoundSheet(n) });
-    const model = { ...common, protocol, nodes: [...wardNames(n), "the Mayor", "Desai", "Patil"] };
+    // Two chosen values show only if the Mayor goes on to learn both.
+    const requests = [{ node: n, request: { kind: "propose", value: values[0] } }];
+    const model = { ...common, protocol, requests, nodes: [...wardNames(n), "the Mayor", "Desai", "Patil"] };
     return { values, timeouts, model: withOutsiders(model, clients, proposals) };
   };
 
@@ -160,6 +166,13 @@ const rivals = [
   [0, "drains"],
   [1, "pumps"],
 ] as const;
+const [twoCrashes, oneProposer] = [
+  { most: 2, nodes: [0] },
+  [
+    [0, "drains"],
+    [0, "pumps"],
+  ] as const,
+];
 
 export const durableDesigns: DesignCheck = {
   harness: durablePaxosHarness,
@@ -170,35 +183,18 @@ export const durableDesigns: DesignCheck = {
       arenaOf: proposing(3, rivals, 2, { most: 1 }),
     },
     {
-      name: "two requests to one proposer, which crashes twice",
-      work: 2_000_000,
-      arenaOf: proposing(
-        3,
-        [
-          [0, "drains"],
-          [0, "pumps"],
-        ],
-        2,
-        { most: 2, nodes: [0] },
-      ),
+      name: "one proposer with up to 2,000 ballots and two crashes",
+      work: 2_500_000,
+      arenaOf: (Class) => ({ ...proposing(3, oneProposer, 2, twoCrashes)(Class), lostRequests: 2_000 }),
     },
     {
-      name: "three requests to one proposer, which crashes twice",
+      name: "one proposer with three requests and two crashes",
       work: 2_000_000,
-      arenaOf: proposing(
-        3,
-        [
-          [0, "drains"],
-          [0, "drains"],
-          [0, "pumps"],
-        ],
-        2,
-        { most: 2, nodes: [0] },
-      ),
+      arenaOf: proposing(3, [[0, "drains"], ...oneProposer], 2, twoCrashes),
     },
     {
       name: "three nodes, three requests and two crashes",
-      work: 1_000_000,
+      work: 1_500_000,
       arenaOf: proposing(3, [...rivals, [0, "pumps"]], 2, { most: 2 }),
     },
   ],
@@ -207,10 +203,25 @@ export const durableDesigns: DesignCheck = {
 export const duellingDesigns: DesignCheck = {
   harness: paxosHarness,
   stages: [
-    { name: "three nodes, two proposers and two retries", work: 4_000_000, arenaOf: proposing(3, rivals, 2) },
+    { name: "three nodes, two proposers and two retries", work: 1_500_000, arenaOf: proposing(3, rivals, 2) },
+    {
+      name: "three nodes and two proposers with two requests each",
+      work: 1_500_000,
+      arenaOf: proposing(3, [...rivals, ...rivals], 0),
+    },
+    {
+      name: "three nodes and three proposers with five requests",
+      work: 1_500_000,
+      arenaOf: proposing(3, [...rivals, [2, "pumps"], [1, "pumps"], [2, "pumps"]], 0),
+    },
+    {
+      name: "three nodes, two proposers and twelve retries",
+      work: 1_500_000,
+      arenaOf: proposing(3, rivals, 12),
+    },
     {
       name: "five nodes, three proposers and three retries",
-      work: 3_000_000,
+      work: 1_000_000,
       arenaOf: proposing(5, [...rivals, [4, "pumps"]], 3),
     },
   ],
@@ -232,7 +243,15 @@ export const logDesigns: DesignCheck = {
 export const fastDesigns: DesignCheck = {
   harness: fastPaxosHarness,
   stages: [
-    { name: "four acceptors, two clients and two timeouts", work: 3_000_000, arenaOf: racing(4, 2) },
-    { name: "five acceptors, two clients and two timeouts", work: 3_000_000, arenaOf: racing(5, 2) },
+    {
+      name: "four acceptors, two clients, two timeouts and a further round",
+      work: 3_000_000,
+      arenaOf: racing(4, 2),
+    },
+    {
+      name: "five acceptors, two clients, two timeouts and a further round",
+      work: 4_000_000,
+      arenaOf: racing(5, 2),
+    },
   ],
 };

@@ -13,6 +13,7 @@ import {
   type Script,
 } from "../../protocols/core/index.ts";
 import { LocalSteps } from "./local-steps.ts";
+import type { Rule } from "./rules.ts";
 import { replay, World } from "./world.ts";
 
 type V = ProtocolTypes;
@@ -24,6 +25,9 @@ export interface Arena {
   readonly values: readonly string[];
   /** How often a timer may make a node send new messages to several others. */
   readonly timeouts: number;
+  /** How often the first request may have been made in vain before the search begins. */
+  readonly lostRequests?: number;
+  readonly rules?: readonly Rule[];
 }
 
 /** A handler's call in units of work, of which a remembered step is one. */
@@ -32,18 +36,29 @@ const workOfCall = 60;
 /** A design may let a timer fire this often in a row before it acts. */
 const maxFirings = 64;
 
+interface Shelf {
+  readonly worlds: World[];
+  visits: number;
+  /** The higher it is, the fewer visits the shelf gets. */
+  readonly cost: number;
+}
+
 export class Attacker {
   /** The shortened run, once one has been found. */
   attack: Script<V> | null = null;
+  /** What a node has done against one of the arena's rules. */
+  doubt: string | undefined;
   readonly #arena: Arena;
   readonly #steps: LocalSteps;
   readonly #random: Random;
   readonly #nodes: readonly NodeId[];
   readonly #requests: readonly number[];
+  /** The steps that lead to the initial state of the search. */
+  readonly #prefix: Script<V>;
   readonly #initial: World;
   readonly #seen = new Set<string>();
-  readonly #shelves = new Map<string, World[]>();
-  readonly #inOrder: World[][] = [];
+  readonly #shelves = new Map<string, Shelf>();
+  readonly #inOrder: Shelf[] = [];
   #world: World;
   /** The messages of the current exchange that are about to travel. */
   #fresh: number[] = [];
@@ -60,7 +75,11 @@ export class Attacker {
     this.#requests = (model.requests ?? []).map(({ node, request }) =>
       this.#steps.stimulus(node, { kind: "request", request }),
     );
-    this.#world = this.#initial = World.initial(this.#steps, model);
+    const start = World.initial(this.#steps, model);
+    const lost = this.#requestsBeforeReuse(start);
+    this.#prefix = Array.from({ length: lost }, () => ({ kind: "request", ...model.requests![0]! }));
+    for (let left = lost; left > 0; left--) start.takeUnheard(this.#requests[0]!);
+    this.#world = this.#initial = start;
     this.#save();
   }
 
@@ -75,25 +94,51 @@ export class Attacker {
 
   /** What each shelf's runs have decided, and the latest of those runs. */
   get samples(): readonly { readonly decided: readonly string[]; readonly script: () => Script<V> }[] {
-    return this.#inOrder.map((shelf) => ({
-      decided: shelf[0]!.decided,
-      script: () => replay(this.#steps, this.#initial, shelf.at(-1)!.moves).script,
+    return this.#inOrder.map(({ worlds }) => ({
+      decided: worlds[0]!.decided,
+      script: () => [...this.#prefix, ...replay(this.#steps, this.#initial, worlds.at(-1)!.moves).script],
     }));
   }
 
   /** Searches until the work has reached this amount, or an attack is found. */
   advanceTo(work: number): void {
     while (this.attack === null && this.work < work) {
-      const shelf = this.#random.pick(this.#inOrder);
+      const shelf = this.#nextShelf();
+      shelf.visits++;
       // The earlier states on a shelf have the shorter runs.
-      const draw = this.#random.unit();
-      this.#world = shelf[Math.floor(shelf.length * draw * draw)]!.copy();
-      for (let exchanges = 0; exchanges < 3 && !this.#world.disagrees; exchanges++) {
-        this.#exchange();
-        this.#save();
-      }
+      this.#world = shelf.worlds[Math.floor(shelf.worlds.length * this.#random.unit() ** 4)]!.copy();
+      this.#exchange();
+      this.#save();
       if (this.#world.disagrees) this.attack = this.#shortened();
     }
+  }
+
+  /** A proposer may reserve many rounds with one write. This finds the request after which a restart would repeat one of its messages. */
+  #requestsBeforeReuse(start: World): number {
+    const [world, request, sent] = [start.copy(), this.#requests[0]!, new Set<number>()];
+    for (let before = 0; before < (this.#arena.lostRequests ?? 0); before++) {
+      for (const message of world.takeUnheard(request)) sent.add(message);
+      const restarted = world.copy();
+      restarted.takeUnheard(
+        this.#steps.stimulus(this.#steps.stimuli[request]!.to, { kind: "start", persisted: null }),
+      );
+      if (restarted.takeUnheard(request).some((message) => sent.has(message))) return before;
+    }
+    return 0;
+  }
+
+  /** The most promising of a few. */
+  #nextShelf(): Shelf {
+    const costOf = ({ visits, cost }: Shelf): number => (visits + 1) * cost;
+    const few = Array.from({ length: 30 }, () => this.#random.pick(this.#inOrder));
+    return few.reduce((best, other) => (costOf(other) < costOf(best) ? other : best));
+  }
+
+  /** An attack is nearest when a value has been decided, few nodes have heard of it, and few faults have been spent. */
+  #costOf({ decided, mentioned, crashes, timeouts }: World): number {
+    const nth = this.#arena.values.findIndex((value) => decided.some((one) => one.includes(value)));
+    const informed = mentioned.filter((values) => nth < 0 || ((values >> nth) & 1) === 1).length;
+    return (nth < 0 ? 3 : 1) * 4 ** informed * 1.3 ** (crashes + Math.min(timeouts, 3));
   }
 
   #save(): void {
@@ -102,9 +147,12 @@ export class Attacker {
     if (this.#seen.size === this.#seen.add(`${locals.join()} ${progress}`).size) return;
     // A node that has forgotten something looks like any other until it crashes.
     const disks = this.#arena.model.crashes?.nodes?.map((node) => this.#steps.crashed(node, locals[node]!));
-    const label = `${mentioned.toSorted((a, b) => a - b).join()} ${progress} ${timeouts} ${disks?.join()}`;
-    if (!this.#shelves.has(label)) this.#inOrder.push(this.#shelves.set(label, []).get(label)!);
-    this.#shelves.get(label)!.push(this.#world.copy());
+    const label = [mentioned.toSorted((a, b) => a - b), progress, timeouts, disks].join(" ");
+    if (!this.#shelves.has(label))
+      this.#inOrder.push(
+        this.#shelves.set(label, { worlds: [], visits: 0, cost: this.#costOf(this.#world) }).get(label)!,
+      );
+    this.#shelves.get(label)!.worlds.push(this.#world.copy());
   }
 
   #exchange(): void {
@@ -115,6 +163,8 @@ export class Attacker {
     if (node === null) return;
     if (this.#chance(0.3)) this.#deliverStale(node);
     let group = this.#group();
+    // A node's messages to itself can be lost too.
+    const isDeaf = this.#chance(0.1);
     for (
       let hop = 0, hops = random.pick([0, 1, 2, 2, 3, 4, 8, 8]);
       hop < hops && this.#fresh.length > 0;
@@ -127,6 +177,7 @@ export class Attacker {
       this.#fresh = [];
       for (const message of travelling) {
         const { from, to } = stimuli[message]!;
+        if (isDeaf && from === to) continue;
         if (group[to]! || (to === node && from !== node)) this.#take(message);
       }
     }
@@ -227,8 +278,23 @@ export class Attacker {
       this.#mayCrash(to) &&
       this.#chance(0.2);
     this.#taken++;
+    const [sent, decided] = [world.sent.length, world.decided.length];
     this.#fresh.push(...world.take({ stimulus, outcome, isTorn }));
+    if (world.sent.length > sent || world.decided.length > decided)
+      this.doubt ??= this.#ruleBrokenSince(sent, decided);
     return isTorn ? this.#restart(to) : to;
+  }
+
+  #ruleBrokenSince(sent: number, decided: number): string | undefined {
+    const world = this.#world;
+    const messagesFrom = (start: number) =>
+      world.sent.slice(start).map((message) => this.#steps.stimuli[message]!);
+    const news = {
+      sends: messagesFrom(sent),
+      decisions: [...world.decided.entries()].slice(decided).filter(([, value]) => value),
+    };
+    const quorum = Math.floor(this.#nodes.length / 2) + 1;
+    return this.#arena.rules?.map((rule) => rule(news, () => messagesFrom(0), quorum)).find(Boolean);
   }
 
   #restart(node: NodeId): NodeId {
@@ -257,6 +323,6 @@ export class Attacker {
       if (shorter.world.disagrees) ({ world, script } = shorter);
       at = Math.min(at, world.moves.length);
     }
-    return script;
+    return [...this.#prefix, ...script];
   }
 }

@@ -1,7 +1,8 @@
 /** The checker's verdict on a learner's design. */
-import { ModelFault, muted, StepFault, whileWatched } from "../../engine/check/index.ts";
+import { ModelFault, muted, StepFault, whileWatched, type Model } from "../../engine/check/index.ts";
+import { describeViolation } from "../../engine/sim/index.ts";
 import { ifItFits } from "../../figures/index.ts";
-import type { ProtocolTypes } from "../../protocols/core/index.ts";
+import type { ProtocolTypes, Script } from "../../protocols/core/index.ts";
 import { formatCount, formatList } from "../../text/index.ts";
 import {
   inSlices,
@@ -19,13 +20,16 @@ import { Attacker } from "./attacker.ts";
 type V = ProtocolTypes;
 
 export type DesignVerdict =
-  /** It displays the attack. */
-  | { readonly kind: "unsafe"; readonly result: StagedResult<V> }
+  /** The result displays the attack, or describes one that is too long for that. */
+  | { readonly kind: "unsafe"; readonly result: StagedResult<V> | string }
   | { readonly kind: "no violation"; readonly bounds: readonly string[] }
-  | { readonly kind: "not judged"; readonly reason: string };
+  | { readonly kind: "not judged"; readonly reason: string; readonly result?: StagedResult<V> };
 
 /** As in a listing's check, a step that takes longer than this never ends. */
 const stepSeconds = 2;
+
+/** Shortening and drawing a longer attack would take many seconds. */
+const maxShownSteps = 150;
 
 /** The work between two chances to show progress or to be interrupted. */
 const slice = 50_000;
@@ -43,13 +47,13 @@ export async function checkDesign(check: DesignCheck, Class: ProcessClass): Prom
 }
 
 function* searches(
-  { harness, stages }: DesignCheck,
+  { stages, harness }: DesignCheck,
   Class: ProcessClass,
   watch: Watch,
 ): Generator<string, DesignVerdict> {
   const guarded = <T>(work: () => T): T => watch(() => muted(work), 10);
   const bounds: string[] = [];
-  let unreached: string | undefined;
+  let doubt: string | undefined;
   for (const stage of stages) {
     const { name, work, arenaOf } = stage;
     const attacker = guarded(() => whileWatched(() => new Attacker(arenaOf(Class))));
@@ -58,20 +62,29 @@ function* searches(
       yield name;
     }
     const { attack: script } = attacker;
+    if (script !== null && script.length > maxShownSteps)
+      return { kind: "unsafe", result: guarded(() => summaryOf(arenaOf(Class).model, script)) };
     if (script !== null)
-      return guarded(() => unsafe(Class, { name, script, modelOf: (one) => arenaOf(one).model }));
-    unreached ??= guarded(() => doubtAbout(stage, Class, attacker));
+      return {
+        kind: "unsafe",
+        result: guarded(() => resultOf(Class, { name, script, modelOf: (one) => arenaOf(one).model })),
+      };
+    if (attacker.doubt !== undefined)
+      doubt ??= `It found no run with two decisions, but with ${name}, a node ${attacker.doubt}. The lesson's proof does not cover that.`;
+    doubt ??= guarded(() => doubtAbout(stage, Class, attacker));
     bounds.push(`${name}: ${formatCount(attacker.states, "state")}`);
   }
-  // These trials reach situations that are too deep for the attacker, but need the lesson's messages.
+  // These trials reach situations that are too deep for the attacker. They play the other nodes by the lesson's rules, which a
+  // design may have changed, so what they find is no accusation.
   const checks = guarded(() => harness.subject.checksOf(Class));
   for (const trial of [checks.quorums, ...(checks.missing.length === 0 ? checks.steps : [])]) {
     const found = guarded(trial);
-    if (typeof found !== "string") return guarded(() => unsafe(Class, found));
+    const reason =
+      "It found no run with two decisions, but in this trial with scripted nodes, the design breaks a rule on which the lesson's proof relies.";
+    if (typeof found !== "string")
+      return { kind: "not judged", reason, result: guarded(() => resultOf(Class, found)) };
   }
-  return unreached === undefined
-    ? { kind: "no violation", bounds }
-    : { kind: "not judged", reason: unreached };
+  return doubt === undefined ? { kind: "no violation", bounds } : { kind: "not judged", reason: doubt };
 }
 
 /**
@@ -97,14 +110,21 @@ function doubtAbout(
     : `With ${name}, no run of ${Class.name} decided ${formatList(missing.map((value) => `"${value}"`))}.`;
 }
 
-function unsafe(Class: ProcessClass, { name, script: found, modelOf }: ScriptedRun): DesignVerdict {
+function resultOf(Class: ProcessClass, { name, script: found, modelOf }: ScriptedRun): StagedResult<V> {
   const model = modelOf(Class);
-  const result = stagedResult([{ name, model }], [replayedResult(model, found)], {
+  return stagedResult([{ name, model }], [replayedResult(model, found)], {
     // A design may have messages that the sheet cannot read. The usual player then shows the run.
     draw: (_, script) =>
       ifItFits(() =>
         playbackOfAttack({ source: new ClassSource(Class), script, proof: () => [], modelOf }),
       ) ?? undefined,
   });
-  return { kind: "unsafe", result };
+}
+
+function summaryOf(model: Model<V>, script: Script<V>): string {
+  const run = playIn(model, script);
+  if (run.violation === null)
+    throw new Error("Internal error: an attack violates nothing when it is replayed.");
+  const count = (kind: string): number => script.filter((action) => action.kind === kind).length;
+  return `After ${formatCount(count("request"), "request")} and ${formatCount(count("restart"), "restart")}, ${describeViolation(run)}. The run is too long to show.`;
 }

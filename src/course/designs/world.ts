@@ -86,6 +86,14 @@ export class World {
     return sends;
   }
 
+  /** Takes a step whose messages are lost, and which is not among the moves. */
+  takeUnheard(stimulus: number): readonly number[] {
+    const [sent, path] = [[...this.sent], this.#path];
+    const sends = this.take({ stimulus, outcome: 0, isTorn: false });
+    [this.sent, this.#path] = [sent, path];
+    return sends;
+  }
+
   /** Whether a move of another run can be taken here, provided that no node is down. */
   allows({ stimulus, outcome, isTorn }: Move): boolean {
     const { to, input } = this.#steps.stimuli[stimulus]!;

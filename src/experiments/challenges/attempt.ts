@@ -57,11 +57,14 @@ export async function attempt(challenge: Challenge, Design: ProtocolClass): Prom
     );
     return result;
   }
-  if (verdict.kind === "not judged")
-    return end(
+  if (verdict.kind === "not judged") {
+    const result = end(
       "not judged",
-      `${name} is fast enough, but the checker could not judge it, so the challenge is still open.\n${verdict.reason}`,
+      `${name} is fast enough, but the checker cannot pass it, so the challenge is still open.\n${verdict.reason}`,
     );
+    if (verdict.result) show(verdict.result);
+    return result;
+  }
   redraw(chartOf("no violation"));
   const bounds = verdict.bounds.map((bound) => `\n  ${bound}`).join("");
   return end(

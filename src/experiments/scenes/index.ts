@@ -2,3 +2,5 @@
 export { absenceChart } from "./absences.ts";
 export { cloudburstChart } from "./cloudburst.ts";
 export { contentionChart } from "./contention.ts";
+export { downtimeChart } from "./downtime.ts";
+export { timeoutChart } from "./timeouts.ts";

@@ -78,6 +78,7 @@ export function counterexample<V extends ProtocolTypes>(
   model: Model<V>,
   violation: Violation<V>,
   phrases?: Partial<Phrasebook<V>>,
+  asksTiming = true,
 ): Counterexample<V> {
   const run = muted(() => replayOf(model, violation));
   if (run.violation?.property !== violation.property) {
@@ -95,7 +96,7 @@ export function counterexample<V extends ProtocolTypes>(
     ...violation,
     problem: describeViolation(run) ?? violation.problem,
     timing:
-      violation.loop === undefined && model.time === undefined
+      asksTiming && violation.loop === undefined && model.time === undefined
         ? muted(() => timingOf(model, violation.script, violation.property))
         : "possible",
     ...(model.time && { clocks: describeClocks(model, violation.script) }),

@@ -23,5 +23,11 @@ export function replayedResult<V extends ProtocolTypes>(
   const violation = { kind: "always", property: broken.property, problem: broken.problem, script } as const;
   const { walks: _, ...empty } = reportOfWalks<V>([]);
   const report = { ...empty, ended: "violation", violation } as const;
-  return verificationResult({ model, report, seconds: 0, counterexample: counterexample(model, violation) });
+  // Whether exact clocks allow the run is a search of its own, which many timers make long.
+  return verificationResult({
+    model,
+    report,
+    seconds: 0,
+    counterexample: counterexample(model, violation, undefined, false),
+  });
 }

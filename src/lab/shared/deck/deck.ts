@@ -59,7 +59,9 @@ export function derivedDeckOf(cells: readonly LessonCell[]): readonly Slide[] {
     draft.beginCell(cell.id);
     if (cell.kind !== "code") task = addProse(draft, cell);
     else {
-      addCode(draft, cell, task, personal.has(cell.id) || checks.has(cell.id));
+      // A challenge's chart is worth showing before anybody has changed the design.
+      const isChallenge = cell.passMessage !== undefined && cell.outputs.some(isChart);
+      addCode(draft, cell, task, !isChallenge && (personal.has(cell.id) || checks.has(cell.id)));
       task = null;
     }
   }
@@ -71,6 +73,9 @@ export function derivedDeckOf(cells: readonly LessonCell[]): readonly Slide[] {
     notes: slide.notes.toSorted((a, b) => rank(a) - rank(b)),
   }));
 }
+
+const isChart = (output: Output): boolean =>
+  "data" in output && "application/vnd.plotly.v1+json" in output.data;
 
 /** @returns the paragraph that would state a task. */
 function addProse(draft: Draft, cell: ProseCell): string | null {

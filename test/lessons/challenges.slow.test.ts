@@ -88,6 +88,11 @@ const lessons: Record<string, { cells: typeof failures; designs: [string, string
         reserving(1_000, "if (this.next > this.round) { this.round += 1000; this.save(); }"),
         met,
       ],
+      [
+        "prepare travels during the write",
+        `onPropose(request: { value: string }) { Paxos.prototype.onPropose.call(this, request); this.save(); }`,
+        /all nodes up: 133 [^]*Not yet/,
+      ],
       ["one round that is never refilled", reserving(1), unsafe],
       [
         "a block that is never refilled",
@@ -114,7 +119,7 @@ const lessons: Record<string, { cells: typeof failures; designs: [string, string
         "a vote that expires",
         `${echo} votedAt = 0;
         onAccept(accept: any, from: NodeId) { super.onAccept(accept, from); this.votedAt = this.now; }
-        onPrepare(prepare: any, from: NodeId) { if (this.now - this.votedAt > 50e6) this.accepted = null; super.onPrepare(prepare, from); }`,
+        onPrepare(prepare: any, from: NodeId) { if (this.now - this.votedAt > 3_600e6) this.accepted = null; super.onPrepare(prepare, from); }`,
         unsafe,
       ],
       [

@@ -51,6 +51,9 @@ export interface DesignStage {
 
 const pause = "a long pause";
 
+/** Longer than any wait that a design may take for safe. */
+const jump = seconds(365 * 24 * 3_600);
+
 /** A search's clock stands still, which would hide all code that waits for it. So a node's clock may jump at any moment. */
 function withJumpingClock(protocol: Protocol<V>): Protocol<V> {
   const again = { kind: "set-timer", timer: pause, after: { min: 0, max: 0 } } as const;
@@ -61,10 +64,10 @@ function withJumpingClock(protocol: Protocol<V>): Protocol<V> {
     initial: (self) => ({ fields: protocol.initial(self), now: 0 }),
     step({ fields, now }, input, { self, choose, twins }) {
       if (input.kind === "timer" && input.timer === pause)
-        return { state: { fields, now: now + seconds(60) }, effects: [] };
+        return { state: { fields, now: now + jump }, effects: [] };
       const { state, effects } = protocol.step(fields, input, { self, now, choose, twins });
       // Two jumps tell the three cases of an interval apart: before it, within it, and after it.
-      return { state: { fields: state, now }, effects: now < seconds(120) ? [...effects, again] : effects };
+      return { state: { fields: state, now }, effects: now < 2 * jump ? [...effects, again] : effects };
     },
   };
   return clocked as Protocol<V>;

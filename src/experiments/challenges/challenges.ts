@@ -40,8 +40,8 @@ export const oneWriteFewer: Challenge = {
   title: "One write fewer",
   note: `Three nodes, 10 ms a message and 30 ms a write. ${tailNote}`,
   cases: [
-    tail("all nodes up", 135, { nodes: 3, disk: 30 }),
-    tail("one node down", 135, { nodes: 3, disk: 30, fault: "follower crashes" }),
+    tail("all nodes up", 130, { nodes: 3, disk: 30 }),
+    tail("one node down", 130, { nodes: 3, disk: 30, fault: "follower crashes" }),
   ],
   check: durableDesigns,
 };

@@ -1,7 +1,7 @@
 import { chart, lightTheme, okabeIto, type PlotlyFigure } from "../../figures/index.ts";
 import { amber, labelledBars, withFootnote } from "../compare/index.ts";
 import type { Challenge, Measure } from "./challenges.ts";
-import { runs, type Score } from "./measure.ts";
+import { maxUnanswered, runs, type Score } from "./measure.ts";
 
 /** What is known about a design's safety. */
 export type Safety = "unknown" | "no violation" | "unsafe";
@@ -55,7 +55,7 @@ export function challengeChart(
         line: { color: lightTheme.news, width: 3 },
       }) as const,
   );
-  const footnote = `${note} Up to ${runs} runs each. The orange mark is the goal.`;
+  const footnote = `${note} ${runs} runs each, or until ${maxUnanswered} have had no answer. The orange mark is the goal.`;
   return chart({
     title,
     alt: [

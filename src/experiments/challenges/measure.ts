@@ -18,7 +18,7 @@ import type { Challenge, Goal, Measure } from "./challenges.ts";
 export const runs = 200;
 
 /** One unanswered run misses the goal, and such runs are the slowest to simulate, so a case ends after this many. */
-const maxUnanswered = 10;
+export const maxUnanswered = 10;
 
 /** A run that takes longer is caught in a loop. */
 const maxSteps = 100_000;

@@ -19,6 +19,7 @@ import {
   type ProtocolTypes,
 } from "../../protocols/core/index.ts";
 import { isRecord } from "../../text/index.ts";
+import { withEarlySends } from "./early-sends.ts";
 import { oneDecision, type Entrant } from "./entrant.ts";
 import type { Conditions } from "./options.ts";
 
@@ -32,8 +33,13 @@ export function classEntrant(Given: ProtocolClass, conditions: Conditions, hasTi
   const { name } = Given;
   const { nodes: n } = conditions;
   const pure = protocolOf(hasTimeout ? withTimeout(Given, conditions) : Given, n) as unknown as Protocol<V>;
-  const running = (picture?: Partial<Picture<V>>): Protocol<V> =>
-    withLiveInstances({ ...pure, ...(picture && { phrases: { picture: picture as Picture<V> } }) });
+  const running = (picture?: Partial<Picture<V>>): Protocol<V> => {
+    const live = withLiveInstances({
+      ...pure,
+      ...(picture && { phrases: { picture: picture as Picture<V> } }),
+    });
+    return conditions.disk > 0 ? withEarlySends(live) : live;
+  };
   const has = (handler: string): boolean => handler in Given.prototype;
   if (has("onCommand"))
     return logEntrant(running({ logSheet: listedLogSheet(n) }), n, has("onStart"), has("onTimeout"));

@@ -70,13 +70,16 @@ function withJumpingClock(protocol: Protocol<V>): Protocol<V> {
       return { state: { fields: state, now }, effects: now < 2 * jump ? [...effects, again] : effects };
     },
   };
-  return clocked as Protocol<V>;
+  return clocked;
 }
 
 function readsClock(Class: object): boolean {
   const base = Object.getPrototypeOf(Class) as object;
   // The last class is `Process`, which defines the clock.
-  return base !== Function.prototype && (/\bnow\b/.test(String(Class as unknown)) || readsClock(base));
+  return (
+    base !== Function.prototype &&
+    (/\bnow\b/.test(Function.prototype.toString.call(Class)) || readsClock(base))
+  );
 }
 
 function designOf(

@@ -40,7 +40,7 @@ export async function attempt(challenge: Challenge, Design: ProtocolClass): Prom
       "missed",
       `Not yet: ${name} misses the goal for ${formatList(missed)}. The checker attacks a design once it meets every goal.`,
     );
-  const verdict = await checkDesign(challenge.check, Design as never);
+  const verdict = await checkDesign(challenge.check, Design);
   if (verdict.kind === "unsafe" || unsafe) {
     if (!unsafe) redraw(chartOf("unsafe"));
     const result = end(

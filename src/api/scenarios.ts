@@ -4,7 +4,6 @@ export { propose, singleDecreeSafety } from "../protocols/single-decree/index.ts
 
 // Used by the course
 export {
-  acceptorThatWrites,
   bmcSeat,
   boardsWith,
   type CertifiedChain,

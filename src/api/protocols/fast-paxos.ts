@@ -29,6 +29,3 @@ export {
   type Round,
   type Rules,
 } from "../../protocols/fast-paxos/index.ts";
-
-// Used by the course
-export { fastFlexible } from "../../protocols/fast-paxos/index.ts";

@@ -11,10 +11,10 @@ class SaveFirst extends Process<SaveFirst, { value: string }> {
   }
   ask() {
     this.save();
-    this.send((this.id + 1) % this.n, "ping");
+    this.send((this.id + 1) % this.n, "ping", {});
   }
   onPing(_: object, from: NodeId) {
-    this.send(from, "pong");
+    this.send(from, "pong", {});
   }
   onPong() {
     this.decide({ value: this.value });
@@ -23,7 +23,7 @@ class SaveFirst extends Process<SaveFirst, { value: string }> {
 
 class SendFirst extends SaveFirst {
   override ask() {
-    this.send((this.id + 1) % this.n, "ping");
+    this.send((this.id + 1) % this.n, "ping", {});
     this.save();
   }
 }

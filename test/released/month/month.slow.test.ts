@@ -193,8 +193,8 @@ describe("what a learner is told after an update", needs(whyNoHistory(...release
     ["f1643c5e", ["02", "02b", "03b", "04", "05", "06c", "09", "09b", "10", "10a", "10c", "11b", "12", "13"]],
     ["28cd3314", ["02", "05", "09", "09b", "10a", "11", "11b", "13"]],
     ["509acf58", ["00b", "07b", "09", "09b", "11", "11b"]],
-    ["4cf650b4", ["11", "11b"]],
-    ["f2ae0208", []],
+    ["4cf650b4", ["04", "11", "11b"]],
+    ["f2ae0208", ["04", "05"]],
   ] as const;
   it.each(errata)(
     "from %s, the start page marks the lessons that have been corrected",

@@ -189,12 +189,12 @@ export const durableDesigns: DesignCheck = {
       arenaOf: proposing(3, rivals, 2, { most: 1 }),
     },
     {
-      name: "one proposer with up to 2,000 ballots and two crashes",
+      name: "one proposer, up to 2,000 ballots and two crashes",
       work: 2_500_000,
       arenaOf: (Class) => ({ ...proposing(3, oneProposer, 2, twoCrashes)(Class), lostRequests: 2_000 }),
     },
     {
-      name: "one proposer with three requests and two crashes",
+      name: "one proposer, three requests and two crashes",
       work: 2_000_000,
       arenaOf: proposing(3, [[0, "drains"], ...oneProposer], 2, twoCrashes),
     },

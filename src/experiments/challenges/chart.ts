@@ -38,6 +38,8 @@ export function challengeChart(
           label: name,
           length: (goalAt * (score.value ?? Infinity)) / score.max,
           text: textOf(score),
+          // After such a bar, the text would cross the mark of the goal.
+          ...(isMet(score) && score.value! > 0.65 * score.max && { isTextInside: true }),
           colour: safety === "unsafe" || isMet(score) ? colours[safety] : amber,
         },
       ],

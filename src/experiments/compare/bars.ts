@@ -8,6 +8,8 @@ export interface Bar {
   readonly length: number;
   readonly text: string;
   readonly colour: string;
+  /** Default: if the text would not fit after the bar. */
+  readonly isTextInside?: true;
 }
 
 /** Dark enough for white text. */
@@ -30,7 +32,8 @@ export function labelledBars(
     (labels.some((label) => label.length > 1) ? 34 : 23) * labels.length,
     32,
   );
-  const isInside = ({ length, text }: Bar): boolean => length > (text.length > 8 ? full / 2 : 1);
+  const isInside = ({ length, text, isTextInside }: Bar): boolean =>
+    isTextInside ?? length > (text.length > 8 ? full / 2 : 1);
   const data = groups.map(
     ({ bars }, panel) =>
       ({

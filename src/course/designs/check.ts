@@ -89,7 +89,7 @@ function* searches(
 
 /**
  * A search that never gets a value decided has tested little.
- * @throws ModelFault if the class does something else on one instance than on the copies that the search has stepped.
+ * Its runs must also repeat in the simulator, which they do not if the class keeps state outside its fields.
  */
 function doubtAbout(
   { name, arenaOf }: DesignStage,

@@ -14,7 +14,7 @@ class SaveFirst extends Process<SaveFirst, { value: string }> {
     this.send((this.id + 1) % this.n, "ping", {});
   }
   onPing(_: object, from: NodeId) {
-    this.send(from, "pong", {});
+    this.send(from, "pong");
   }
   onPong() {
     this.decide({ value: this.value });

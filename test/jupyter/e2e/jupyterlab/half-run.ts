@@ -22,12 +22,13 @@ const ownCell: Cell = {
   execution_count: null,
   outputs: [],
   source: `import * as figures from "paxoslab/figures";
+import * as lessons from "paxoslab/lessons";
 import * as scenarios from "paxoslab/scenarios";
 import { check as checkExercise } from "paxoslab/study";
-const copies = scenarios.readWriteQuorums.run({ reads: figures.knob("R", { from: 1, to: 3, start: 2 }) });
-figures.show(figures.historyTimeline(copies.summary.history, scenarios.registerLook));
-figures.show(figures.logFigure(scenarios.bmcSeat.run({ payments: 3 }).trace, scenarios.wardLogView));
-figures.show(figures.blockTree(scenarios.twoBranches.run().run));
+const copies = lessons.readWriteQuorums.run({ reads: figures.knob("R", { from: 1, to: 3, start: 2 }) });
+figures.show(figures.historyTimeline(copies.summary.history, lessons.registerLook));
+figures.show(figures.logFigure(scenarios.bmcSeat.run({ payments: 3 }).trace, lessons.wardLogView));
+figures.show(lessons.blockTree(lessons.twoBranches.run().run));
 figures.show(await checkExercise("acceptor"));
 console.log("The cell has ended.");`,
 };

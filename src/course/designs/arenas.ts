@@ -44,17 +44,17 @@ export interface DesignCheck {
 export interface DesignStage {
   /** The bounds in a few words. */
   readonly name: string;
-  /** In the attacker's units, of which a million take about a third of a second. */
+  /** In the attacker's units, of which a million take about a second. */
   readonly work: number;
   readonly arenaOf: (Class: ProcessClass) => Arena;
 }
 
 const pause = "a long pause";
 
-/** Longer than any wait that a design may take for safe. */
+/** Longer than any wait that a design may assume to be enough. */
 const jump = seconds(365 * 24 * 3_600);
 
-/** A search's clock stands still, which would hide all code that waits for it. So a node's clock may jump at any moment. */
+/** The clock does not advance during a search, which would hide all code that waits for it. So a node's clock may jump at any moment. */
 function withJumpingClock(protocol: Protocol<V>): Protocol<V> {
   const again = { kind: "set-timer", timer: pause, after: { min: 0, max: 0 } } as const;
   const clocked: Protocol<

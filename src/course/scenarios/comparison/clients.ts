@@ -36,7 +36,7 @@ export interface Service<V extends ProtocolTypes> {
 export interface ClientOptions<V extends ProtocolTypes> {
   /** Draws the delay of a message to or from a client, or null if it is lost. Without it, a client runs on its replica's machine. */
   readonly link?: () => Duration | null;
-  /** How long a client waits before it repeats its command. Default: for ever. */
+  /** How long a client waits before it repeats its command. By default it never does. */
   readonly retry?: Duration;
   /** How long a client takes to notice that its node has crashed. */
   readonly reconnect?: Duration;
